@@ -12,7 +12,7 @@ from django.urls import reverse, reverse_lazy
 
 from common.countdown import Countdown
 from common.wareki import format_date
-from disclosures.appeals.rules import not_carried_out, unserved
+from disclosures.appeals.tasks import AppealsUnderWay, StaysToDecide
 from disclosures.cases import related_rows
 from disclosures.cases.narrowing import KEPT_ENOUGH
 from disclosures.cases.open_points import DONE, EXECUTE, WAITS, awaits_execution, with_waits
@@ -26,7 +26,6 @@ from disclosures.deadlines.terms import STATUTORY_MAXIMUM
 from disclosures.execution.tasks import RemediesToRecord
 from disclosures.models import (
     Appeal,
-    AppealParty,
     Copy,
     CopyState,
     DisclosureRequest,
@@ -235,23 +234,8 @@ class RequestsToFinish(TaskSource):
         return self.line(row, verb=verb_of(code, WAITS[code]), step_url=url)
 
 
-@register
-class AppealsUnderWay(TaskSource):
-    """Of a request that is not decided yet, the appeal is among its own steps."""
-
-    code, title, order = "appeals", "処理中の審査請求", 23
-    verb, button = "審査請求の手続を進める", "対応"
-    actions, counted_in = ("rule_appeal",), "request_list"
-    name, detail = "{row}の審査請求", "審理、裁決または裁決後の通知が残っています。"
-
-    def rows(self) -> QuerySet:
-        waiting = Appeal.objects.standing().filter(Q(ruled_on=None) | not_carried_out()).values("case")
-        owed = AppealParty.objects.standing().filter(unserved()).values("case")
-        decided = DisclosureRequest.objects.filter(~Q(status=RequestStatus.OPEN) | ~deadline_runs(), erased_on=None)
-        return decided.filter(Q(pk__in=waiting) | Q(pk__in=owed))
-
-    def task(self, row: DisclosureRequest) -> Task:
-        return self.line(row, state=("submitted", "対応中"))
+register(StaysToDecide)
+register(AppealsUnderWay)
 
 
 @register

@@ -196,6 +196,7 @@ class FormStep(ServiceStep, FormMixin):
 
     differences: list[conflicts.Difference] = []
     stale: StalePage | None = None
+    desk_url = ""  # set by a step after which its desk does not go on as usual
 
     def __init__(self, **attributes: Any) -> None:
         for name, value in attributes.items():

@@ -113,6 +113,8 @@ BENDS = (
     Bend("file_appeal", "決定に審査請求があった", "審査請求の受付",
          lambda now: [one for one in now.outcomes if one.notified_on]),
     Bend("file_inaction_appeal", "決定しないことに審査請求があった", "不作為の審査請求", _is_undecided),
+    Bend("record_appeal_event", "執行停止の申立てがあった", "執行停止の申立て",
+         lambda now: [appeal for appeal in _pending(now) if not is_stayed(appeal)], "?kind=stay_asked"),
     Bend("stay_disclosure", "第三者の審査請求により、開示を停止する", "執行停止",
          lambda now: [one for one in _pending(now) if one.is_by_third_party and not is_stayed(one)]),
     Bend("lift_stay", "審理中に、開示の停止を解除する", "執行停止の解除", lambda now: filter(is_stayed, now.appeals)),

@@ -199,6 +199,7 @@ class RowsForm(LetterForm):
         """`is_overtaken`: somebody has saved the letter since it was shown, so what was typed replaces other texts."""
         words = words_of(letter)
         self.is_new = stored is None or _EXECUTION not in LetterForm.of(stored) | words_of(stored).get(SET_ASIDE, {})
+        self.is_new |= bool(stored and stored.follows_ruling and not stored.number)  # drafted with its 裁決書
         self.drafted = {name: "" if text == TO_FILL else text for name, text in LetterForm.of(letter).items()}
         self.lines = self.drafted.get(_EXECUTION, "").splitlines()
         super().__init__(words=words, to_fill=[_EXECUTION] if self.lines else [], initial=dict(self.drafted))

@@ -13,6 +13,7 @@ from django.views.decorators.http import require_GET, require_POST
 
 from common.repeated_reads import remember, shares_reads
 from common.views import go_to
+from disclosures.appeals.letter_step import AppealLetterStep
 from disclosures.cases import related_rows
 from disclosures.cases.steps import steps_of
 from disclosures.cases.steps.codes import StepCode
@@ -135,7 +136,8 @@ class RequestDesk(Desk[Letter]):
         day = date.fromisoformat(str(button.fields.get("paper_day", self.progress.today)))
         given = {"stored": letter, "about": button.fields.get("about"), "paper_day": day, "decides": decides}
         url = reverse("decide_request" if decides else "draft_letter", args=[self.case.pk])
-        return self.step_at(url, LetterStep, object=self.case, **given)
+        step_class = AppealLetterStep if step.code == StepCode.APPEAL else LetterStep
+        return self.step_at(url, step_class, object=self.case, **given)
 
     def page_context(self, steps: list[Step], shown: dict[str, Any]) -> dict[str, Any]:
         case, is_writing = self.case, isinstance(shown.get("view"), LetterStep)

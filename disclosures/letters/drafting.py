@@ -113,7 +113,7 @@ def _is_partly_accepted(letter: Letter) -> bool:
     """一部訂正 and 一部利用停止 use the layout of the full decision, which names the act."""
     if letter.follows_ruling:
         is_accepted = letter.layout_code == decision_code(OutcomeKind.ACCEPTED)
-        return is_accepted and letter.appeal.ruling == Ruling.PARTLY_UPHELD
+        return is_accepted and Ruling.PARTLY_UPHELD in (letter.appeal.ruling, letter.appeal.draft_ruling)
     return letter.kind == LetterKind.DECISION and letter.outcome.kind == OutcomeKind.PARTLY_ACCEPTED
 
 

@@ -8,6 +8,7 @@ from django.db.models import Case, Exists, OuterRef, Q, QuerySet, Value, When
 from django.urls import reverse
 
 from common.repeated_reads import read_once
+from disclosures.appeals import bundles
 from disclosures.appeals.proceedings import last_day_of_hearing
 from disclosures.deadlines.notices import is_of_revoked_term
 from disclosures.decisions.services.deciding import first_decidable_day
@@ -92,6 +93,19 @@ class Letters(PaperKind):
 
     def follow_approval(self, row: Any, dispatch: Dispatch, on: date, actor: Actor) -> bool:
         return decisions.follow_approval(row, dispatch, on, actor)
+
+    def bundle(self, row: Letter) -> list[Letter]:
+        return bundles.bundle_of(row)
+
+    def to_submit(self, row: Letter) -> list[Letter]:
+        return bundles.bundle_of(row) if bundles.is_ahead(row) else [row]
+
+    def issued_lead(self, row: Letter) -> Dispatch | None:
+        return bundles.issued_lead(row)
+
+    def held_back(self) -> QuerySet:
+        served_publicly = AppealEvent.objects.standing().filter(party__isnull=False, party__ruling_told_on=None)
+        return Letter.objects.filter(kind=LetterKind.RULING, party__in=served_publicly.values("party"))
 
     def drafters(self, row: Letter) -> set[int]:
         written = Letter.history.filter(id=row.pk).exclude(action=decisions.DATING)

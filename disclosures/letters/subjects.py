@@ -9,7 +9,7 @@ from django.utils import timezone
 from common.regime import Regime
 from common.repeated_reads import read_once
 from common.wareki import format_date
-from disclosures.appeals import notices
+from disclosures.appeals import bundles, notices
 from disclosures.appeals import rules as appeal_rules
 from disclosures.cases import related_rows
 from disclosures.cases.holders import Holders, Organ
@@ -189,7 +189,7 @@ def _complaints(case: DisclosureRequest) -> Iterator[Subject]:
             to = f"{number}件目、関係人{place}：{party.get_role_display()}"
             owed = notices.owed(party)
             for kind, day in PARTY_LETTERS.items():
-                if day in owed:
+                if day in owed or (kind == LetterKind.CONSULTATION_TOLD and bundles.is_notified_ahead(party)):
                     code = _layout_for(kind, party)
                     yield Subject(kind, to, outcome=appeal.outcome, appeal=appeal, party=party, layout_code=code)
         for result in appeal_rules.results_after(appeal):

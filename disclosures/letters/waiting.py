@@ -6,7 +6,7 @@ from datetime import date
 
 from common.wareki import format_date
 from disclosures.appeals.notices import wait_of
-from disclosures.appeals.rules import parties_of
+from disclosures.appeals.rules import as_ruled, parties_of
 from disclosures.deadlines.services.deadlines import policy_of
 from disclosures.deadlines.terms import execution_earliest, open_day
 from disclosures.decisions.outcomes import wait_runs_from
@@ -25,9 +25,10 @@ def first_day(letter: Letter) -> date | None:
     letter.outcome.case = letter.case
     day = earliest(letter.outcome)
     if letter.follows_ruling and letter.appeal and letter.appeal.has_draft:  # as if decided on the letter's day
-        planned = copy(letter.appeal)
+        planned = copy(as_ruled(letter.appeal))
+        planned.ruled_on = planned.ruled_on or letter.paper_day
         planned.case, planned.new_decided_on = letter.case, letter.paper_day
-        if any(wait and wait.follows_decision for wait in map(wait_of, parties_of(planned))):
+        if any(wait and (wait.follows_decision or planned.draft_ruling) for wait in map(wait_of, parties_of(planned))):
             day = max(day or date.min, execution_earliest(policy_of(letter.case), letter.paper_day))
     return day and open_day(policy_of(letter.case), day)
 

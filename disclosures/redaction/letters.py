@@ -91,6 +91,8 @@ def _has_originals(letter: Letter) -> bool:
 def _drafts(letter: Letter) -> list[Draft]:
     if letter.kind != LetterKind.DECISION or letter.outcome is None or not _has_originals(letter):
         return []
+    if letter.appeal and letter.appeal.draft_ruling:  # the marks are still those of the first decision
+        return []
     attached = {one.document_id for one in related_rows.standing(letter.case, "originals")}
     if not attached:
         return []

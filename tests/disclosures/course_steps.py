@@ -5,12 +5,14 @@ from datetime import timedelta
 
 from django.db import transaction
 
+from disclosures.appeals.effect import deemed_served_on, public_notice_of
 from disclosures.appeals.notices import owed
 from disclosures.appeals.rules import results_allowed
 from disclosures.appeals.services import course as appeals
-from disclosures.appeals.services import hearing, parties, reversals
+from disclosures.appeals.services import hearing, parties, public_notices, reversals
 from disclosures.appeals.services.parties import Person
-from disclosures.appeals.stays import is_stayed
+from disclosures.appeals.stays import is_stayed, open_application
+from disclosures.appeals.waits import public_notice_wait
 from disclosures.cases.open_points import refusals
 from disclosures.cases.services import closing, erasing
 from disclosures.cases.services.entries import remove_row
@@ -275,7 +277,7 @@ class RequestSteps(Sending, Course):
 
     @step(standing("appeals"), is_running, weight=0.5, kind=list(EventKind))
     def record_appeal_event(self, appeal, kind):
-        due_on = self.due_on if kind in (EventKind.ORDER, EventKind.PERIOD) else None
+        due_on = self.due_on if kind in (EventKind.ORDER, EventKind.PERIOD, EventKind.ORAL_SET) else None
         hearing.record_appeal_event(appeal, kind=kind, happened_on=self.day, due_on=due_on, note="記載", **self.by)
 
     @step(standing("appeal_events"))
@@ -309,6 +311,24 @@ class RequestSteps(Sending, Course):
     @step(standing("appeals"), lambda row: is_running(row) and row.is_by_third_party, weight=4)
     def stay_disclosure(self, appeal):
         hearing.stay_disclosure(appeal, happened_on=self.day, **self.by)
+
+    @step(standing("appeals"), open_application, weight=4, granted=NO_YES)
+    def decide_stay(self, appeal, granted):
+        hearing.decide_stay(appeal, is_granted=granted, happened_on=self.day, note="理由", **self.by)
+
+    @step(standing("appeals"), lambda row: is_running(row) and row.consulted_on, weight=0.3)
+    def move_appeal_review(self, appeal):
+        appeals.move_appeal_review(appeal, review_on=self.due_on, **self.by)
+
+    @step(standing("appeal_parties"), lambda row: "ruling_told_on" in untold(row), weight=0.5)
+    def begin_public_notice(self, party):
+        public_notices.begin_public_notice(party, happened_on=self.day, note="所在不明", **self.by)
+
+    @step(standing("appeal_parties"), public_notice_wait)
+    def complete_public_notice(self, party):
+        if notice := public_notice_of(party):
+            self.memory.today = max(self.memory.today, deemed_served_on(notice))
+        public_notices.complete_public_notice(party, on=self.memory.today, actor=self.actor)
 
     @step(standing("appeals"), is_stayed)
     def lift_stay(self, appeal):

@@ -73,7 +73,13 @@ def _carried_out():
     rows = {
         event: ("remove_appeal_event",),
         won: ("redecide_appeal", "undo_appeal_ruling"),
-        joined: ("notify_party", "remove_participant", "edit_party_address"),
+        joined: (
+            "notify_party",
+            "remove_participant",
+            "edit_party_address",
+            "begin_public_notice",
+            "complete_public_notice",
+        ),
         outcome: ("notify_outcome", "remove_outcome", "revise_outcome", "execute_disclosure", "file_appeal"),
         third: ("tell_third_party", "remove_third_party", "edit_third_party_address"),
         execution: ("pay_fee", "remove_execution", "revoke_copy_return"),
@@ -86,6 +92,8 @@ def _carried_out():
             "record_appeal_event",
             "stay_disclosure",
             "lift_stay",
+            "decide_stay",
+            "move_appeal_review",
             "withdraw_appeal",
             "withdraw_consultation",
         ),

@@ -270,6 +270,7 @@ REQUESTS = [
     Case("disclosures.RequestsToFinish", requests.executed, "office"),
     Case("disclosures.AppealsUnderWay", ruled, "office", press=["通知日のみ登録"], typed={"ruling_told_on": str(DAY)}),
     Case("disclosures.RequestsToFinish", won_after_the_closing, "office"),
+    Case("disclosures.StaysToDecide", requests.stay_asked, "office", typed={"result": True}),
     Case("disclosures.RequestsToErase", in_the_next_year, "office"),
     Case("disclosures.CopiesToCheck", copies.submitted, "checker", typed={"pages": True}),
     Case("disclosures.ReferralsToAnswer", requests.referred, "clerk"),

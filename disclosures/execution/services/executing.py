@@ -10,6 +10,7 @@ from django.db.models import Q
 
 from common.wareki import format_date
 from disclosures.appeals.decisions import Decision, first_told_on, in_force
+from disclosures.appeals.effect import why_ineffective
 from disclosures.appeals.notices import Wait, awaits_decision, wait_of
 from disclosures.appeals.rules import parties_of, rulings_on
 from disclosures.appeals.stays import is_contested, last_day_to_apply, stays_of, third_party_appeals
@@ -231,6 +232,8 @@ def _check_decision(outcome: Outcome, executed_on: date, on: date) -> None:
         raise ValidationError({"executed_on": "実施した日が、決定を通知した日より前です。"})
     _check_objectors(outcome, executed_on)
     _check_overruled(decision, executed_on)
+    if why := why_ineffective(outcome, executed_on):
+        raise NotExecutable(why)
 
 
 def _check_overruled(decision: Decision, executed_on: date) -> None:

@@ -8,6 +8,7 @@ from typing import Any, cast
 from django.db import transaction
 
 from common.wareki import format_date
+from disclosures.appeals.bundles import why_early
 from disclosures.appeals.decisions import drafted_on
 from disclosures.appeals.papers import ruling_day
 from disclosures.appeals.services.course import make_ruling, rule_appeal
@@ -19,6 +20,7 @@ from disclosures.cases.services.entries import write
 from disclosures.cases.services.rows import locked
 from disclosures.decisions.services.drafts import is_changeable, make_decision, return_to_draft
 from disclosures.letters import carrying, drafting, waiting
+from disclosures.letters.services.companions import companions_dated
 from disclosures.letters.services.drafts import compose, move_day, open_offer
 from disclosures.letters.services.texts import seal_words, words_of
 from disclosures.letters.subjects import letter_of
@@ -69,7 +71,8 @@ def redecide_with_notice(appeal: Appeal, *, kind: OutcomeKind, on: date, actor: 
 @transaction.atomic
 def rule_with_letter(appeal: Appeal, *, on: date, actor: Actor, **values: Any) -> Appeal:
     """`rule_appeal`; the draft of its 裁決書 follows in the same way."""
-    return _redrafted(rule_appeal(appeal, on=on, actor=actor, **values), LetterKind.RULING, actor)
+    appeal = _redrafted(rule_appeal(appeal, on=on, actor=actor, **values), LetterKind.RULING, actor)
+    return _redrafted(appeal, LetterKind.DECISION, actor)
 
 
 def _redrafted(appeal: Appeal, kind: LetterKind, actor: Actor) -> Appeal:
@@ -115,9 +118,9 @@ def _follow_ruling(letter: Letter, appeal: Appeal, day: date | None, actor: Acto
     if letter.status == LetterStatus.ISSUED:
         write(appeal, actor, "record_approval", {"ruled_on": day or appeal.ruled_on}, {})
         return False
-    is_followed = (
-        letter.case.letters.standing().filter(appeal=appeal, kind__in=FOLLOWING).exclude(pk=letter.pk).exists()
-    )
+    returned_with_it = Dispatch.objects.filter(kind=Letter.PAPER_KIND, lead__row=letter.pk, approval=Approval.RETURNED)
+    others = letter.case.letters.standing().exclude(pk=letter.pk).exclude(pk__in=returned_with_it.values("row"))
+    is_followed = others.filter(appeal=appeal, kind__in=FOLLOWING).exists()
     if (day is None and appeal.draft_ruling) or (appeal.ruled_on and (is_followed or appeal.new_decided_on)):
         return False  # the ruling stays where other papers name its day
     _rule_with(letter, appeal, day, actor, follows_approval=True)
@@ -129,10 +132,11 @@ def _rule_with(letter: Letter, appeal: Appeal, day: date | None, actor: Actor, *
     appeal.case, words, person = letter.case, words_of(letter), person_of(letter.case)
     before = drafting.draft(letter, person)
     if day is None:
-        with suppress(DomainError), transaction.atomic():  # it stays where something rests on it
-            return_ruling_to_draft(appeal, actor)
+        with suppress(DomainError), transaction.atomic(), companions_dated(letter, actor, DATING):
+            return_ruling_to_draft(appeal, actor)  # it stays where something rests on it
     elif appeal.draft_ruling:
-        make_ruling(appeal, day, actor, follows_approval=follows_approval)
+        with companions_dated(letter, actor, DATING):
+            make_ruling(appeal, day, actor, follows_approval=follows_approval)
     else:
         write(appeal, actor, "record_approval", {"ruled_on": day}, {})
     carrying.replace_lines(words, before, drafting.draft(letter, person))
@@ -145,6 +149,8 @@ def _rule_with(letter: Letter, appeal: Appeal, day: date | None, actor: Actor, *
 
 def _follow_after_ruling(letter: Letter, appeal: Appeal, day: date | None, on: date, actor: Actor) -> bool:
     appeal.case = letter.case
+    if day and appeal.draft_ruling:
+        raise DomainError(why_early(letter))
     if not (appeal.has_draft or (drafted_on(appeal) and _is_first_approved(letter))):
         return False
     is_told = appeal.parties.standing().filter(disclosure_told_on__gte=appeal.new_decided_on or date.max).exists()

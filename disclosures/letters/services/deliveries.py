@@ -27,6 +27,7 @@ from disclosures.decisions.services.deciding import follow_notice, notify_outcom
 from disclosures.execution.services.recipients import require_remedied, tell_recipient
 from disclosures.execution.services.third_parties import require_shown, tell_third_party
 from disclosures.letters import sendings
+from disclosures.letters.services.companions import companions_dated
 from disclosures.letters.services.errors import NothingToTell, refuse_barred
 from disclosures.letters.services.texts import words_of
 from disclosures.letters.subjects import ABOUT
@@ -121,7 +122,8 @@ def take_step(letter: Letter, day: date, on: date, actor: Actor) -> None:
     elif letter.kind == LetterKind.CONSULTATION_DROPPED:
         withdraw_consultation(cast(Appeal, row), told_on=day, on=on, actor=actor)
     elif isinstance(row, Appeal):
-        consult_appeal(row, consulted_on=day, number=row.consultation_number, on=on, actor=actor)
+        with companions_dated(letter, actor, "consult_appeal"):
+            consult_appeal(row, consulted_on=day, number=row.consultation_number, on=on, actor=actor)
     elif isinstance(row, AppealParty):
         row = notify_party(row, days={name: day}, on=on, actor=actor)
         if letter.kind == LetterKind.DEFENCE:

@@ -6,6 +6,7 @@ from django.core.exceptions import ValidationError
 from django.db import transaction
 
 from common.wareki import format_date
+from disclosures.appeals import bundles
 from disclosures.appeals.decisions import is_revoked
 from disclosures.appeals.rules import FULL_GRANT_ONLY, results_after
 from disclosures.cases import related_rows
@@ -52,6 +53,8 @@ def issue_letter(
     """
     row = locked_draft(letter, actor, "issue_letter")
     row.check_lock(lock)
+    if why := bundles.why_early(row):
+        raise DomainError(why)
     _decide_first(row, particulars, on, actor)
     is_sent_as_dated = not particulars.sends_later and particulars.sent_on in (None, row.paper_day)
     _require_fit(row, on)
@@ -66,6 +69,8 @@ def issue_letter(
 def require_ready(letter: Letter, on: date, actor: Actor) -> None:
     """Raise as `issue_letter` would on the day that the letter bears, which may be yet to come."""
     row, day = locked_draft(letter, actor, "issue_letter"), max(on, letter.paper_day)
+    if row.follows_ruling and bundles.is_ahead(row) and bundles.bundle_of(row) == [row]:
+        raise DomainError(bundles.why_early(row))
     _require_fit(row, day)
     _require_tellable(row, day, actor, checks_step=True)
     if row.kind in ACTS:
@@ -181,6 +186,8 @@ def _require_tellable(letter: Letter, on: date, actor: Actor, *, checks_step: bo
     if is_of_earlier_term(letter.case, letter):
         raise NothingToTell
     if letter.tells_draft_ruling or (letter.outcome and letter.outcome.is_draft):  # told only after its 決裁
+        return
+    if bundles.why_early(letter):
         return
     if checks_step and letter.kind not in ACTS and sendings.sets_day(letter) and not sendings.registered_day(letter):
         require_step(letter, letter.paper_day, on, actor)

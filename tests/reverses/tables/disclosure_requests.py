@@ -2,7 +2,7 @@
 
 from datetime import timedelta
 
-from disclosures.appeals.services import course, hearing, parties, reversals
+from disclosures.appeals.services import course, hearing, parties, public_notices, reversals
 from disclosures.appeals.services.parties import Person
 from disclosures.cases.services import closing, receiving
 from disclosures.cases.services.entries import remove_row
@@ -168,6 +168,16 @@ def stay(w):
 @start(contested)
 def stayed(w):
     stay(w)
+
+
+@start(contested)
+def stay_asked(w):
+    hearing.record_appeal_event(w.appeal, kind=EventKind.STAY_ASKED, happened_on=DAY, on=DAY, actor=w.office)
+
+
+@start(appealed)
+def dismissed(w):
+    course.rule_appeal(w.appeal, ruled_on=DAY, ruling=Ruling.INADMISSIBLE, on=DAY, actor=w.office)
 
 
 def remove_event(w):
@@ -398,6 +408,22 @@ PAIRS = [
         order,
         lambda w: hearing.remove_appeal_event(w.result, reason=REASON, actor=w.office),
         stays_again={"AppealEvent * kind=order happened_on=2026-03-02 due_on=2026-03-16 note=*": ENCRYPTED_ANEW},
+    ),
+    Pair(
+        "decide_stay",
+        stay_asked,
+        lambda w: hearing.decide_stay(w.appeal, is_granted=False, happened_on=DAY, note=REASON, on=DAY, actor=w.office),
+        remove_event,
+        stays_again={"AppealEvent * kind=stay_refused * note=*": ENCRYPTED_ANEW},
+    ),
+    Pair(
+        "begin_public_notice",
+        dismissed,
+        lambda w: public_notices.begin_public_notice(
+            w.appeal.parties.get(), happened_on=DAY, note=REASON, on=DAY, actor=w.office
+        ),
+        remove_event,
+        stays_again={"AppealEvent * kind=posted * note=*": ENCRYPTED_ANEW},
     ),
     Pair("stay_disclosure", contested, stay, remove_event),
     Pair(

@@ -449,7 +449,8 @@ class RedecideForm(DocumentsForm):
 
     def __init__(self, *args: Any, appeal: Appeal, **kwargs: Any) -> None:
         super().__init__(*args, case=appeal.case, **kwargs)
-        results, self.documents = results_allowed(as_ruled(appeal)), documents_of(appeal)
+        results = results_allowed(as_ruled(appeal))
+        self.documents = documents_of(appeal)
         choices = [(one.value, outcomes_of(appeal.case)[one]) for one in results]
         self.fields["kind"] = forms.ChoiceField(label="決定", widget=forms.RadioSelect, choices=choices)
         del self.fields["lock"], self.fields["documents"]

@@ -85,7 +85,9 @@ def _parts_in_main_text(appeal: Appeal) -> list[str]:
 
 def ruling_day(appeal: Appeal) -> str:
     """A draft has none yet."""
-    return format_date(appeal.ruled_on) if appeal.ruled_on else bundles.DAY_OF_APPROVAL if appeal.draft_ruling else ""
+    if appeal.ruled_on:
+        return format_date(appeal.ruled_on)
+    return bundles.DAY_OF_APPROVAL if appeal.draft_ruling else ""
 
 
 def why_ended(appeal: Appeal) -> str:

@@ -59,7 +59,7 @@ class StaysToDecide(TaskSource):
 
 
 class AppealsUnderWay(TaskSource):
-    """Of a request that is not decided yet, the appeal is among its own steps."""
+    """A request that is not decided yet is left out, because its appeal is among its own steps."""
 
     code = "appeals"
     title = "処理中の審査請求"
@@ -82,7 +82,8 @@ class AppealsUnderWay(TaskSource):
         return super().read(rows.annotate(has_begun=Exists(Appeal.objects.filter(has_begun, case=OuterRef("pk")))))
 
     def tasks(self, items: list[Any]) -> list[Task]:
-        begun = [case for case in items if case.has_begun]
+        # A request that is open again has a decision to make, whatever its appeal waits for.
+        begun = [case for case in items if case.has_begun and case.status != RequestStatus.OPEN]
         related_rows.prefetch(begun, "appeals", "appeal_parties", "appeal_events", "letters", "outcomes")
         open_keys = set(_open_appeals().filter(case__in=begun).values_list("pk", flat=True))
         fields = {}

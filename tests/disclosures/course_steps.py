@@ -28,6 +28,7 @@ from disclosures.letters.subjects import course_subjects
 from disclosures.models import LetterStatus, OutcomeKind, PartyRole, Ruling
 from disclosures.models.appeals import EventKind
 from disclosures.requesters.services import people, representation
+from dispatches.bundles import submitted_with
 from dispatches.models import Approval
 from dispatches.services import approvals
 from dispatches.services.issues import Particulars
@@ -88,8 +89,8 @@ def undated(letter):
     """What is approved: the date is set at the issue, and the days counted from it follow."""
     words = letters.words_of(letter)
     texts = {one["key"]: one["text"] for one in words["sections"]}
-    counted = {"application", "execute_on", "rebuttal"} & set(texts)
-    texts |= {key: re.sub(r"令和\d+年\d+月\d+日", "", texts[key]) for key in counted}
+    counted = {"application", "execute_on", "rebuttal", "consulted_on"} & set(texts)
+    texts |= {key: re.sub(r"令和\d+年\d+月\d+日|（諮問書を送付する日）", "", texts[key]) for key in counted}
     return letter.number, [words[name] for name in letters.HEAD], texts
 
 
@@ -320,7 +321,9 @@ class RequestSteps(Sending, Course):
     def move_appeal_review(self, appeal):
         appeals.move_appeal_review(appeal, review_on=self.due_on, **self.by)
 
-    @step(standing("appeal_parties"), lambda row: "ruling_told_on" in untold(row), weight=0.5)
+    @step(
+        standing("appeal_parties"), lambda row: "ruling_told_on" in untold(row) and not row.letters.exists(), weight=0.5
+    )
     def begin_public_notice(self, party):
         public_notices.begin_public_notice(party, happened_on=self.day, note="所在不明", **self.by)
 
@@ -373,8 +376,10 @@ class RequestSteps(Sending, Course):
 
     @step(dispatches, lambda row: row.stage == Approval.REQUESTED, weight=8)
     def approve_dispatch(self, dispatch):
+        shown = submitted_with(dispatch, self.papers().get(pk=dispatch.row))
         approvals.approve_dispatch(dispatch, on=self.today, actor=self.approver)
-        self.memory.approved[dispatch.row] = undated(self.papers().get(pk=dispatch.row))
+        for _, letter in shown:
+            self.memory.approved[letter.pk] = undated(self.papers().get(pk=letter.pk))
 
     @step(dispatches, lambda row: row.stage in (Approval.REQUESTED, Approval.APPROVED))
     def return_dispatch(self, dispatch):

@@ -39,24 +39,37 @@ def test_no_view_of_the_desk_takes_more_than_45_queries():
         blank = {box.name: "見本" for box in form.xpath(".//*[@id='rows']/details[@open]//textarea")}
         response = client.post(button.get("formaction") or form.action, values_of(form, button) | blank | typed)
         assert response.status_code == 303, words(html.fromstring(response.text).find_class("summary-errors")[0])
+        return response["Location"]
 
     def send(**typed):
         press(desk.clerk, number=f"第{Letter.objects.count() + 1}号", **typed)
         shown(desk.clerk)
         press(desk.head)
-        press(desk.clerk)
+        press(desk.clerk, sending="now", means="letter")
+
+    def send_two():
+        count = Letter.objects.count()
+        second = press(desk.clerk, number=f"第{count + 1}号")
+        press(desk.clerk, second, number=f"第{count + 2}号")
+        shown(desk.clerk)
+        press(desk.head)
+        for _ in range(2):
+            press(desk.clerk, sending="now", means="letter")
+
+    def expected_event():
+        return html.fromstring(shown(desk.clerk).text).find_class("btn-expected")[0].get("href")
 
     send(kind="partial", parts_verdict="adopted", **BLANKS)
     press(desk.clerk, handover_url(desk.clerk, case), **HANDED_OVER)
     receipt = next(url for _, term, url in shown(desk.clerk).context["bends"] if term.startswith("審査請求の受付"))
-    press(desk.clerk, receipt, filed_on=TODAY, claim="開示を求める。", grounds="理由がない。")
-    for _ in ("弁明書", "諮問書", "諮問の通知"):
-        send()
-    press(desk.clerk, part_1="opened", summary="一部を開示すべきである。")
+    press(desk.clerk, receipt, filed_on=TODAY, who="requester", claim="開示を求める。", grounds="理由がない。")
     send()
-    press(desk.clerk)
-    for _ in ("裁決書", "決定通知書"):
-        send()
+    press(desk.clerk, expected_event())
+    send_two()
+    press(desk.clerk, expected_event(), part_0="kept", part_1="opened", summary="一部を開示すべきである。")
+    send()
+    press(desk.clerk, ruling="as_advised")
+    send_two()
     press(desk.clerk, handover_url(desk.clerk, case), **HANDED_OVER)
     assert (again(case).status, case.letters.sent().count()) == ("closed", 7)
     assert max(counts) <= MORE_QUERIES["view_disclosurerequest"][0] == 45, counts

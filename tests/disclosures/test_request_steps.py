@@ -7,6 +7,7 @@ from django.core.exceptions import ValidationError
 from django.urls import reverse
 
 from disclosures.appeals.services import course as appeals
+from disclosures.appeals.services.hearing import record_appeal_event
 from disclosures.cases.services.closing import NotFinished, close_request
 from disclosures.cases.steps import steps_of
 from disclosures.cases.steps.waits import present_wait
@@ -161,7 +162,9 @@ def test_a_transfer_goes_to_the_other_body_first():
 def test_an_appeal_is_led_to_its_ruling():
     outcome = notified(kind=OutcomeKind.ABSENT, reason="作成していないため")
     case, appeal = outcome.case, appeals.file_appeal(outcome, filed_on=ON, claim="開示を求める", **BY)
-    assert [send(case).kind for _ in range(3)] == ["defence", "consultation", "consultation-told"]
+    assert (send(case).kind, next_step(case)) == ("defence", "反論書の受領")
+    record_appeal_event(appeal, kind="rebuttal", happened_on=ON, **BY)
+    assert [send(case).kind for _ in range(2)] == ["consultation", "consultation-told"]
     assert next_step(case) == "審査会の答申"
     appeals.report_appeal(appeal, reported_on=ON, **BY)
     assert (send(case).kind, next_step(case)) == (LetterKind.CONCLUSION, "裁決")

@@ -19,7 +19,7 @@ from printing.prose.filling import TO_FILL
 from tests.dispatches.desk import TODAY, choose
 from tests.e2e import test_request_case as request
 from tests.e2e.filing import field, heading, unfolded
-from tests.e2e.leading import Walk
+from tests.e2e.leading import Walk, follow
 from tests.e2e.test_incident_case import say_what_happened
 from tests.printing.papers import fold, text_of
 
@@ -58,12 +58,16 @@ class Office:
     def paper(self, fill, *, sends_later=False):
         """From the step's button to the issued paper. Without approval: three loads (editor, proof, result)."""
         number, before = next(self.numbers), (self.clerk.loads, self.head.loads)
-        is_at_desk = self.primary.endswith("決裁依頼")
+        alone = self.page.get_by_role("button", name="この書類のみ決裁依頼")
+        is_at_desk = alone.count() or self.primary.endswith("決裁依頼")
         if not is_at_desk:
             self.press()
         field(self.page, "文書番号").fill(f"見本第{number}号")
         fill(self.page)
-        self.clerk.next(self.primary if is_at_desk else "保存して決裁依頼")
+        if alone.count():
+            follow(alone)
+        else:
+            self.clerk.next(self.primary if is_at_desk else "保存して決裁依頼")
         expect(self.page.locator(".messages")).to_contain_text("決裁を依頼しました")
         self.look(self.page, f"{number}-waiting")
         self.follow_notice(self.head, "kokai-kacho")
@@ -101,7 +105,7 @@ def test_a_parents_request_to_two_organs_goes_through_a_partly_won_appeal_to_the
     page, walk = office.page, office.clerk
 
     def letters_until(step):
-        while office.primary.endswith("決裁依頼"):
+        while page.locator("main [name=submit_for_approval]").count():
             office.paper(fill_letter)
         expect(page.locator("[aria-current=step] strong").first).to_have_text(step)
 
@@ -129,13 +133,19 @@ def test_a_parents_request_to_two_organs_goes_through_a_partly_won_appeal_to_the
     page.goto(reverse("file_appeal", args=[case.pk, case.outcomes.get().pk]))
     field(page, "審査庁").select_option(label="練馬区教育委員会")
     field(page, "審査請求の趣旨").fill("不開示とされた部分の開示を求める。")
+    page.get_by_role("radio", name="請求者", exact=True).check()
     office.press()
-    letters_until("審査会の答申")
+    letters_until("審査請求人の反論書を待っています")
+    walk.next("反論書が届いた")
+    office.press()
+    letters_until("審査会の答申を待っています")
+    walk.next("答申が届いた")
     page.get_by_label("一部を開示する", exact=True).first.check()
     page.locator("[name=opens_0]").fill("相談員の氏名")
     field(page, "答申の要旨").fill("職務の遂行に係る情報は、不開示情報に当たらない。")
     office.press()
     letters_until("裁決")
+    page.get_by_label("答申のとおり").check()
     office.press()
     letters_until("請求者の申出を待っています")
     assert "裁決" in office.texts[-1]

@@ -94,7 +94,12 @@ STATES = {
         through=lambda row: row.answers.all(),
         only=~Q(pk__in=_UNANSWERED.filter(department=None).values("spread")),  # that answer is held to waiting
     ),
-    "disclosures.DisclosureRequest": States("closed", Q(erased_on=None) & ~_OLD_WITHDRAWAL, _of_request),
+    "disclosures.DisclosureRequest": States(
+        "closed",
+        Q(erased_on=None) & ~_OLD_WITHDRAWAL,
+        _of_request,
+        waits={"decided": "for a party or the 審査会, until a day"},
+    ),
     "disclosures.Copy": States(
         "approved returned", ~Q(document__case__status="closed"), lambda row: [row.document, row.document.case]
     ),

@@ -182,6 +182,7 @@ EVIDENCE = {
         shown="on by_whom text checks replaces_visit is_struck",
         says={"kind": "書面報告", "outsourcing": "見本印刷株式会社"},
         left_out={"only other kinds of entries have it": "linkage count"},
+        steers={"it says which of the contract's companies is named": "contract_version"},
         values={"checks": [[{"item": "見本の項目", "result": UNMET, "note": ""}]]},
     ),
     "finding": FINDING.but(left_out={"the 改善報告 has it": "item proof"}),

@@ -79,7 +79,7 @@ FIELDS = {
     ),
     "outsourcing": with_partner(RECORD).but(
         shown=f"{PERIOD} subject work items media volume protection subcontracts contract_number contract_from "
-        "contract_to contract_renewal contract_method clauses_signed_on return_certificate_on",
+        "arrangement contract_to contract_renewal contract_method clauses_signed_on return_certificate_on",
         left_out={NO_BOX: "last_inspected_on"},
         steers={IDENTITY: "outsourcing"},
     ),

@@ -170,3 +170,11 @@ def test_neither_the_result_nor_the_departments_parts_are_decided_until_the_offi
         assert desk_form(refused)[1].get("kind") == typed.get("kind")
     del served["parts_verdict-asked"]
     assert desk.clerk.post(action, served | {"kind": "partial"}).status_code == 303
+
+
+def test_a_phrase_of_the_offices_own_stands_before_the_facts_that_were_typed_for_a_part(desk):
+    phrase = reference(Phrase, ground=ground(), title="独自", text="他の個人を識別できるため。")
+    cells = {"part": "氏名", "ground": f"{phrase.ground_id}-{phrase.pk}", "reason": "隣人の氏名です。"}
+    typed = {f"found-withheld.{name}": cell for name, cell in cells.items()}
+    preview = press(desk.clerk, desk.case, kind="partial", preview="1", **typed)
+    assert phrase.text + cells["reason"] in preview.context["paper"]

@@ -162,6 +162,7 @@ LISTED = after(
 )
 
 FIRST = object()  # of a list of choices
+ALL_HELD = {"absent_part": "", "absent_reason": ""}
 BLANKS = {f"blank_{place}": text for place, text in enumerate([TODAY, LATER, "9", "17", "3", "110"], 1)}
 
 
@@ -193,7 +194,8 @@ WALKS = [
     (at.opened, "refer_request case", {"first": FIRST, "due_on": LATER}),
     (at.opened, "withdraw_request case"),
     (at.opened, "file_inaction_appeal case"),
-    (at.opened, "decide_request case", {"kind": OutcomeKind.TRANSFERRED, "conferred_on": TODAY}),
+    (at.opened, "decide_request case", {"kind": OutcomeKind.TRANSFERRED, "conferred_on": TODAY, **ALL_HELD}),
+    (at.answered, "decide_request case", {"kind": OutcomeKind.PARTIAL, "part": "", "transferred_to": ""}),
     (ASKED, "take_back_request_correction case row", {"is_false_entry": "on"}),
     (EXTENDED, "take_back_extension case", {"is_false_entry": "on"}),
     (at.referred, "answer_referral referral", {"is_held": "yes"}, "clerk"),

@@ -136,7 +136,7 @@ class DecideRequestForm(ScopeForm, ConditionalForm):
         needing = "、".join(label for kind, label in words.items() if kind in REASONED)
         self.optional_notes = ScopeForm.optional_notes | {"reason": f"{needing}のときは必須"}
         self.optional_notes |= dict.fromkeys(("transferred_to", "conferred_on"), "移送書に記載")
-        self.optional_notes |= dict.fromkeys(ABSENT_FIELDS, "一部を保有していないときは必須")
+        self.optional_notes |= dict.fromkeys(ABSENT_FIELDS, "該当するときは両方を入力")
         self.phrases = {str(phrase.pk): phrase for phrase in phrases_of(case)}
         worded_grounds = {phrase.ground_id for phrase in self.phrases.values()}
         for ground in (one for one in grounds_of(case) if one.pk not in worded_grounds):

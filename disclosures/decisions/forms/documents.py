@@ -16,7 +16,6 @@ from disclosures.decisions.services.documents import Found, Held, grounds_of, pa
 from disclosures.kinds import RequestKind
 from disclosures.letters.reasons import phrase_for, worded
 from disclosures.models import DisclosureRequest, Document, Ground, Phrase, Referral
-from printing.prose.filling import TO_FILL
 from web.forms import CaseForm, text_box
 
 _MOST_PAGES = 99_999
@@ -112,12 +111,12 @@ class DocumentsForm(CaseForm):
         return found
 
     def _held(self, row: Row) -> Held:
-        """A phrase brings its ground, and its words where it asks for facts or none were typed."""
+        """A phrase brings its ground, and its words unless they were typed too."""
         chosen = row.get("ground", "")
         phrase = self.phrases.get(chosen)
         ground = phrase.ground if phrase else self.grounds.get(chosen)
         reason = row["reason"]
-        if phrase and (TO_FILL in phrase.text or not reason):
+        if phrase and phrase_for(self.case, phrase.text) not in reason:
             reason = "".join(worded(phrase_for(self.case, phrase.text), reason))
         if not reason:
             raise ValidationError("「理由」を入力するか、文例を選択してください。")

@@ -12,6 +12,7 @@ from disclosures.appeals.services.hearing import redecide_appeal
 from disclosures.deadlines.services.corrections import ask_request_correction
 from disclosures.decisions.services.documents import Found
 from disclosures.decisions.services.revisions import revise_outcome
+from disclosures.execution.services.returns import record_copy_return
 from disclosures.execution.services.third_parties import tell_third_party
 from disclosures.models import FeeSchedule
 from disclosures.statistics.breakdowns import breakdowns
@@ -150,6 +151,18 @@ def test_copies_that_come_back_are_owed_again_and_paid_for_once(officer):
     assert [payment.amount for payment in officer.case.payments.all()] == [230]
     course = words_of(officer.page().root.get_element_by_id("course"))
     assert all(words in course for words in ("1234-5678", "返戻", format_date(TODAY + timedelta(47))))
+
+
+def test_the_register_shows_the_true_handing_over_and_can_be_narrowed_and_counted_by_it(officer):
+    outcome = notified()
+    posting = executed(outcome, method="sending", fee=230, paid_on=ON)
+    record_copy_return(posting, returned_on=ON, on=ON, actor=SYSTEM)
+    executed(outcome, on=ON + timedelta(7), fee=0)
+    columns = ["開示を実施した日", "実施の方法", "費用（円）"]
+    page = officer.visitor.open(reverse("request_list", query={"q": outcome.case.number, "columns": columns}))
+    (row,) = map(words_of, page.root.xpath("//main//tbody/tr"))
+    assert all(words in row for words in ("20", "写しの交付（窓口）", "230")), row
+    assert {officer.visitor.open(reverse("request_list", query={"tally": name})).status for name in columns} == {200}
 
 
 def test_copies_that_are_posted_again_cost_the_postage_alone(officer):

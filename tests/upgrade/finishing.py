@@ -145,7 +145,8 @@ TYPED = {
     "時.*(から|開始)|開始.*時": "9", "時.*(まで|終了)|終了.*時": "17",
     "日.*(から|初)|初.*日": 7, "日.*(まで|最)|最.*日": 30, "日": 0, "期限": 30,
 }  # fmt: skip
-VISITS, PAGES = 4, 12
+VISITS = 4
+PAGES = 20  # each question that is served unanswered is refused once
 
 
 class Stranded(Exception):

@@ -50,6 +50,7 @@ def test_from_the_registration_to_the_published_minutes(ward, is_asked):
     heads = approve(ward, walk) if is_asked else 0
     expect(page.get_by_role("region", name="印刷プレビュー")).to_contain_text(WINDOW)
     page.get_by_label("送付した", exact=True).check()
+    page.locator("[name=means]").select_option(index=1)
     walk.next("この内容で発出")
     walk.next("資料一式を作成")
     ward.work()

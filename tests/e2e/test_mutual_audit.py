@@ -83,6 +83,7 @@ def tell_the_council(page):
     press(page, "保存")
     page.get_by_role("link", name="発出", exact=True).click()
     page.get_by_label("送付した", exact=True).check()
+    page.locator("[name=means]").select_option(index=1)
     press(page, "発出")
     expect(page.locator(".chip", has_text="発出済").first).to_be_visible()
 

@@ -15,7 +15,7 @@ _SHOWN = 10
 
 
 class RegisterListView(BatchListView):
-    """Its template extends registry/register_list.html, and `?state=coming` lists all that is to come."""
+    """A subclass has a template that extends registry/register_list.html, and takes `?state=coming`."""
 
     def get_coming(self) -> QuerySet | None:
         """Return the coming versions that the search and the filters leave, or None where they are not asked for."""

@@ -23,6 +23,7 @@ from dispatches.bundles import pages_of, submitted_with
 from dispatches.errors import NotApprover, OtherStage
 from dispatches.kinds import Options, PaperKind
 from dispatches.models import LAPSED, SUBMITTED, Approval, Dispatch, Mode, Status, approval_mode
+from dispatches.services.addressees import approver_or_successors, drafter_or_successors
 from dispatches.services.rows import describe, locked, noted, of_draft, save
 from history.errors import DomainError, ReasonRequired
 from history.facts import ChangedFact, FactsChanged, require_unchanged, snapshot, summary
@@ -303,8 +304,8 @@ def return_dispatch(dispatch: Dispatch, *, reason: str, actor: User) -> Dispatch
 
 
 def _tell_drafter(dispatch: Dispatch, words: str, url: str = "") -> None:
-    if dispatch.requested_by is not None:
-        notify(dispatch.requested_by, words, dispatch, url, _TO_SEND if dispatch.status == Status.DRAFT else "")
+    for user in drafter_or_successors(dispatch):
+        notify(user, words, dispatch, url, _TO_SEND if dispatch.status == Status.DRAFT else "")
 
 
 @transaction.atomic
@@ -361,7 +362,8 @@ def _notify_of_lapse(dispatch: Dispatch, but: int | None = None) -> None:
     if dispatch.approval == Approval.APPROVED:
         given = Dispatch.history.filter(id=dispatch.pk, action="approve_dispatch").order_by("-pk")
         for user in User.objects.filter(pk=given.values_list("history_user_id", flat=True).first()).exclude(pk=but):
-            notify(user, _LAPSED, dispatch, reverse("approve_dispatch", args=[dispatch.pk]))
+            for approver in approver_or_successors(dispatch, user):
+                notify(approver, _LAPSED, dispatch, reverse("approve_dispatch", args=[dispatch.pk]))
 
 
 @transaction.atomic

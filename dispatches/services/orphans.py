@@ -10,6 +10,7 @@ from dispatches.kinds import PaperKind
 from dispatches.models import SUBMITTED, Dispatch, Status
 from dispatches.papers import Dispatched, PaperStatus
 from dispatches.services import approvals
+from dispatches.services.addressees import drafter_or_successors
 from dispatches.services.rows import of_draft, save
 from history.writing import SYSTEM
 from notices.services import tell
@@ -45,9 +46,10 @@ def drop_orphan(kind: PaperKind, key: int) -> None:
     """With its pending approval. A 開催通知 has no row of its own, so only its Dispatch ends."""
     row = kind.lock(key)
     if (dispatch := of_draft(kind, row)).pk:
-        if dispatch.approval in SUBMITTED and dispatch.requested_by is not None:
+        if dispatch.approval in SUBMITTED:
             words = f"{REASON}、下書きと決裁依頼を取りやめました：{kind.notice_name(dispatch)}"
-            tell(dispatch.requested_by, words, dispatch.get_absolute_url())
+            for user in drafter_or_successors(dispatch):
+                tell(user, words, dispatch.get_absolute_url())
         comment = dispatch.comment  # why the head returned it is often why its subject was cancelled
         approvals.reset(dispatch)
         dispatch.status, dispatch.comment = Status.DROPPED, comment

@@ -105,6 +105,11 @@ def display(day: PartialDate) -> str:
     return "～".join(end.display() for end in ends_of(day) or [day])
 
 
+def told(day: PartialDate) -> str:
+    """Return `display` with the ごろ of each end."""
+    return display(day) if is_unknown(day) else "～".join(end.told() for end in ends_of(day) or [day])
+
+
 def month_words(day: date) -> str:
     """「令和3年5月」."""
     return format_date(day).partition("月")[0] + "月"

@@ -10,6 +10,8 @@ from django.db.models.functions import Cast, Concat
 from django.urls import reverse, reverse_lazy
 
 from common.publication import awaits_upload
+from incidents.audiences.messages import logs_of
+from incidents.audiences.updates import Update, paper_updates, public_updates, watched
 from incidents.cases.narrowing import TO_FINISH, TO_REPORT
 from incidents.cases.promises import unknown_items
 from incidents.cases.steps import tab_url
@@ -98,7 +100,7 @@ def _step(case: Incident, duties: Duties) -> dict[str, str]:
     if not duties.is_known or duties.lacks_the_day:
         return {"verb": "発覚日を入力して対応する"}
     can_go_on = wait_for_facts(duties) and (duties.running or duties.lacks_guideline_report)
-    if (duties.unsettled or duties.strays) and not can_go_on:
+    if (duties.undecided or duties.strays) and not can_go_on:
         form = "" if case.status == IncidentStatus.CLOSED else judgement_url(case, duties)
         return {"verb": "報告の要否を判定する", "button": "判定", "step_url": form}
     is_reported = not (duties.running or duties.follow_ups or duties.lacks_guideline_report)
@@ -109,7 +111,7 @@ def _owed_words(duties: Duties) -> list[str]:
     if not duties.is_known:
         return [duties.knowing.words]
     words = ["発覚日が未確定"] if duties.lacks_the_day else []
-    words += ["報告義務の再判定が必要"] if duties.strays else []
+    words += ["報告義務の再判定が必要"] if duties.strays or len(duties.undecided) > len(duties.unsettled) else []
     words += ["一部の号が未判定" if duties.found else "報告義務が未判定"] if duties.unsettled else []
     if reports := "、".join(dict.fromkeys(one.label for one in duties.running)):
         words.append(reports)
@@ -283,8 +285,57 @@ class PublicationsToCorrect(TaskSource):
     code, title, order = "publication_corrections", "公表した内容と異なる事故", 15
     verb, button, form, assumed_days = "事故の公表内容を訂正する", "訂正", "decide_publication", 0
     actions, counted_in, can_return = ("decide_publication",), "incident_list", True
-    detail = "公表した後に、事故の内容が変わりました。"
+    is_computed = True
+    related = ["kind"]
     queryset = Incident.objects.filter(published_facts__isnull=False)
+
+    def read(self, rows: QuerySet) -> list[tuple[Incident, Update]]:
+        return [(case, update) for case in super().read(rows) for update in public_updates(case) if update.is_task]
+
+    def task(self, row: tuple[Incident, Update]) -> Task:
+        case, update = row
+        return self.line(case, detail=update.note)
+
+
+@register
+class UpdatesOwed(TaskSource):
+    """There is one task for each audience that has not heard of a change."""
+
+    code = "incident_updates"
+    title = "伝えた内容と異なる事故"
+    order = 15
+    verb = "変わった内容を改めて伝える"
+    button = "確認"
+    assumed_days = 0
+    actions = ("waive_update",)
+    counted_in = "incident_list"
+    is_computed = True
+    can_return = True
+    queryset = watched(Incident.objects.all())
+
+    def read(self, rows: QuerySet) -> list[tuple[Incident, Update]]:
+        cases = list(super().read(rows))
+        duties = _duties(self, cases)
+        logs = logs_of(tuple(case.pk for case in cases))
+        updates = [update for case in cases for update in paper_updates(case, duties[case], logs[case.pk])]
+        return [(update.incident, update) for update in updates if update.is_task]
+
+    def task(self, row: tuple[Incident, Update]) -> Task:
+        case, update = row
+        url = reverse("waive_update", args=[case.pk], fragment=update.key)
+        return self.line(case, detail=f"{update.title}：{update.note}", step_url=url)
+
+
+@register
+class NewFactsToReview(Incidents):
+    code = "new_facts"
+    title = "所管課から追加の報告がある事故"
+    order = 11
+    verb = "所管課からの追加の報告を確認する"
+    form = "review_new_facts"
+    actions = ("review_new_facts",)
+    announces_arrival = False  # the service notifies at once
+    queryset = Incident.objects.filter(pk__in=TimelineEvent.objects.in_use().filter(is_unread=True).values("incident"))
 
 
 @register

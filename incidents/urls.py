@@ -2,12 +2,14 @@
 
 from django.urls import path
 
+from incidents.audiences import views as audiences
 from incidents.cases.views import case, closing, dates, log, measures, relations, similar
 from incidents.desk import views as desk
 from incidents.duties.views import duties, tellings
 from incidents.publication.views import counts, publication, years
 from incidents.spreading.views import spread_answers, spreading
 from incidents.statements import views as statements
+from incidents.timeline import new_facts
 from incidents.timeline import views as timeline
 from web.menu import in_menu
 
@@ -46,6 +48,9 @@ urlpatterns = [
         path("<int:pk>/timeline/<int:row>/edit/", timeline.EditEventView.as_view(), name="edit_event"),
         path("<int:pk>/timeline/<int:row>/move/", timeline.MoveEventView.as_view(), name="move_event"),
         path("<int:pk>/timeline/<int:row>/remove/", timeline.RemoveEventView.as_view(), name="remove_event"),
+        path("<int:pk>/new-facts/", new_facts.SendNewFactsView.as_view(), name="send_new_facts"),
+        path("<int:pk>/new-facts/review/", new_facts.ReviewNewFactsView.as_view(), name="review_new_facts"),
+        path("<int:pk>/updates/", audiences.WaiveUpdateView.as_view(), name="waive_update"),
         path("<int:pk>/tellings/", tellings.EditTellingsView.as_view(), name="edit_tellings"),
         path("<int:pk>/tellings/<int:row>/edit/", tellings.EditTellingView.as_view(), name="edit_telling"),
         path("<int:pk>/tellings/<int:row>/remove/", tellings.RemoveTellingView.as_view(), name="remove_telling"),

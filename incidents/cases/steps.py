@@ -13,6 +13,7 @@ from common.publication import pending_note
 from common.regime import Body
 from common.wareki import format_date, month_day
 from dispatches.steps import UNDER_WAY, paper_step
+from incidents.audiences.updates import paper_updates, public_updates
 from incidents.cases import lacking
 from incidents.cases.related_steps import earlier_day_steps, other_organ_steps, spread_steps
 from incidents.duties.clocks import Deadline
@@ -33,7 +34,6 @@ from incidents.publication import publishing
 from incidents.publication.services.publishing import is_published
 from incidents.publication.steps import batch_wait, hold_step, hold_url
 from incidents.publication.wording import is_bare
-from incidents.statements.outdated_papers import outdated_release, untrue_headings
 from web.steps import Button, Link, Step
 
 _PAPERS = {
@@ -78,11 +78,13 @@ class Progress:
             *self._severity(),
             *self._reports(StatementKind.PROMPT),
             *self._guideline_report(),
-            *self._with_retelling(self._notice()),
+            self._notice(),
             *self._release(),
+            *self._updates(Audience.PERSONS, Audience.PRESS),
             self._publication(),
             *self._reports(StatementKind.FINAL),
             *self._follow_ups(),
+            *self._updates(Audience.STATE),
             *spread_steps(self.incident, self.may),
             self._closing(),
         ]
@@ -242,7 +244,8 @@ class Progress:
     def _follow_ups(self) -> Iterator[Step]:
         for one in self.duties.follow_ups:
             title = _REPORT.format(f"{one.label}（{one.law.label}）")
-            yield self._to_send(title, f"{one.words}について、報告していません。", one.kind, one.law)
+            step = self._to_send(title, f"{one.words}について、報告していません。", one.kind, one.law)
+            yield replace(step, links=[*step.links, *self._waiver_links]) if one.can_be_waived else step
 
     def _guideline_report(self) -> Iterator[Step]:
         if (report := self.duties.guideline_report) is None:
@@ -270,16 +273,27 @@ class Progress:
         note = f"{notice.remainder}{'、'.join(notice.unexcused or notice.articles)}。状況に応じて速やかに通知します。"
         return replace(self._to_send(title, note, StatementKind.NOTICE), links=links)
 
-    def _with_retelling(self, notice: Step) -> Iterator[Step]:
-        """An offer, which holds nothing up. While persons are still owed a letter, their step has it."""
-        is_offered = "draft_statement" in self.may and self.incident.status == IncidentStatus.OPEN
-        untrue = "、".join(untrue_headings(self.incident, self.statements)) if is_offered else ""
-        note = (
-            untrue and f"通知した後に、通知した内容（{untrue}）が変わりました。通知済みの本人に、改めて通知できます。"
-        )
-        yield replace(notice, note=notice.note + note) if notice.is_open else notice
-        if untrue and not notice.is_open:
-            yield replace(self._to_send("本人への再通知", note, StatementKind.NOTICE), optional=True)
+    @property
+    def _waiver_links(self) -> list[Link]:
+        return self._links("相違の確認・行わない場合", "waive_update")
+
+    def _updates(self, *audiences: Audience) -> Iterator[Step]:
+        """Yield a step for each of these audiences that has not heard of a change."""
+        if "waive_update" not in self.may:
+            return
+        for update in paper_updates(self.incident, self.duties):
+            if update.audience not in audiences or update.is_duty:
+                continue
+            if update.waiver:
+                step = Step(update.title, unneeded=True, note=f"行わない理由：{update.waiver}")
+            elif self._is_closed:
+                step = Step(update.title, note=update.note, button=self._button("対応中に戻す", "reopen_incident"))
+            elif update.law and not (update.last and update.last.paper):  # a first report may have to be voluntary
+                step = Step(update.title, note=update.note, button=self._button("相違を確認", "waive_update"))
+            else:
+                step = self._to_send(update.title, update.note, StatementKind(update.kind), update.law)
+            rewording = [] if update.law or update.waiver else self._links("対外的な概要を改める", "word_incident")
+            yield replace(step, links=[*step.links, *self._waiver_links, *rewording])
 
     def _guideline_notice(self, title: str) -> Step:
         """Under no head the guideline leaves it to the office (別添2 4A※), so closing does not wait for it."""
@@ -324,14 +338,9 @@ class Progress:
 
     def _release(self) -> Iterator[Step]:
         """List a release that has gone out. Until then it is part of the step 公表."""
-        incident, kind = self.incident, StatementKind.PRESS_RELEASE
+        kind = StatementKind.PRESS_RELEASE
         if days := [row.sent_on for row in self._papers(StatementStatus.ISSUED, [kind], "") if row.sent_on]:
             yield self._sent(_PAPERS[kind], max(days), [kind])
-            counts = incident.counts  # type: ignore[attr-defined]
-            if "draft_statement" in self.may and (old := outdated_release(counts, self.statements)):
-                note = "発表した後に、件数・人数が変わりました。「訂正の書類を作成」で訂正できます。"
-                button = Button("発表した内容を確認", old.get_absolute_url())
-                yield Step("プレスリリースの訂正", optional=True, note=note, button=button)
 
     def _announcement(self, step: Step) -> Step:
         """Return 公表 as its press release, whose sending also records the day of publication."""
@@ -356,10 +365,10 @@ class Progress:
 
     def _publication(self) -> Step:
         incident, title = self.incident, "公表"
-        if incident.published_facts:
+        if any(update.is_task for update in public_updates(incident)):
             note = "公表した後に、事故の内容が変わりました。公表ページは、訂正を公表するまで変わりません。"
             button = self._button("公表内容を訂正", "decide_publication")
-            return Step("公表内容の訂正", note=note, button=button, due=self.duties.day)
+            return Step("公表内容の訂正", note=note, links=self._waiver_links, button=button, due=self.duties.day)
         if is_published(incident):
             return self._published(title)
         if incident.held_until:

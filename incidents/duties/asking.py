@@ -10,9 +10,10 @@ from common.leaks import BY_CODE, HEADS, Head, Law, first_day
 from common.municipality import localize_lazy
 from common.wareki import BLANK, PartialDate, Precision, format_date
 from history.periods import in_force
+from incidents.duties.coverage import added_items, items_in
 from incidents.duties.facts import Suggestion, suggest
 from incidents.duties.scope import Scope, read_scope
-from incidents.models import ActorKind, DutyReply, Incident, LeakPolicy, Quantity
+from incidents.models import ActorKind, DutyReply, Incident, IncidentStatus, LeakPolicy, Quantity
 
 # In plain words, as the page asks.
 QUESTIONS = {
@@ -31,6 +32,7 @@ QUESTIONS = {
     "mynumber-4": "特定個人情報の本人の数は、100人を超えますか。",
 }
 
+_BY_ITEMS = ("rule43-1", "rule43-2", "rule43-5")
 _OFFICE_KNEW = localize_lazy("情報公開課が知った日")
 _WHY = localize_lazy("区が最初に事態を知った日から起算します。")
 
@@ -159,6 +161,7 @@ class Answer(NamedTuple):
     reason: str
     answered_on: date
     suggested: str = ""
+    items: str = ""
 
 
 @dataclass(frozen=True)
@@ -168,6 +171,7 @@ class Question:
     head: Head
     suggestion: Suggestion
     answer: Answer | None
+    new_items: Sequence[str] = ()  # found after a head that depends on the items was denied
 
     @property
     def words(self) -> str:
@@ -196,6 +200,8 @@ class Question:
 
         An answer that was given against the facts has its reason, and stands while they say the same.
         """
+        if self.new_items:
+            return True
         if self.answer is None or not self.is_settled or self.suggestion.reply in (self.reply, self.answer.suggested):
             return False
         return self.suggestion.reply != DutyReply.UNKNOWN or self.answer.suggested == self.reply
@@ -209,6 +215,9 @@ class Question:
     def contradiction(self) -> str:
         """What the facts say now against what was answered, in words; "" where nothing does."""
         is_against = self.is_settled and self.suggestion.reply not in (self.reply, DutyReply.UNKNOWN)
+        if self.new_items and not is_against:
+            head = f"{self.head.article}（{self.head.words}）"
+            return f"判定の後に、項目（{'、'.join(self.new_items)}）が増えました。{head}を、改めて判定してください。"
         if not is_against and not self.is_overtaken:
             return ""
         words = f"{self.head.article}は「{self.reply.label}」と判定されていますが、{self.suggestion.why}"
@@ -287,7 +296,13 @@ def part_of(law: Law, incident: Incident, known_on: date, read: Asked) -> LawPar
     asked = [head for head in enacted if names_care or not head.by_ordinance]
     left_out = "、".join(head.article for head in enacted if head not in asked)
     words = f"{left_out}は、条例要配慮個人情報を定める条例がないため対象外です。" if left_out else ""
-    questions = [
-        Question(head, suggest(head, incident, read.quantities), read.answers.get(head.code)) for head in asked
-    ]
-    return LawPart(law, questions, words)
+    return LawPart(law, [_question(head, incident, read) for head in asked], words)
+
+
+def _question(head: Head, incident: Incident, read: Asked) -> Question:
+    answer = read.answers.get(head.code)
+    is_open_to_items = (head.counterpart or head.code) in _BY_ITEMS and incident.status != IncidentStatus.CLOSED
+    new_items = []
+    if is_open_to_items and answer and answer.items and answer.reply == DutyReply.NO:
+        new_items = added_items(items_in(answer.items), items_in(incident.data_items))
+    return Question(head, suggest(head, incident, read.quantities), answer, new_items)

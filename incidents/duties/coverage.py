@@ -103,14 +103,15 @@ def unnamed(notice: Coverage, now: Coverage, laws: Collection[Law]) -> str:
     return "、".join(filter(None, [_items_in_words(notice, now), *uncited]))
 
 
+def added_items(before: Sequence[str], now: Sequence[str]) -> list[str]:
+    """An item such as 住所 that became 現住所 is reworded, not added."""
+    replaced = [item for item in before if item not in now]
+    return [item for item in now if item not in before and not any(old in item or item in old for old in replaced)]
+
+
 def _items_in_words(before: Coverage, now: Coverage, verb: str = "追加された") -> str:
-    # 住所 that became 現住所 is reworded, not added. A case that listed no items left them to the paper's own text.
-    replaced = [item for item in before.items if item not in now.items]
-    added = [
-        item
-        for item in (now.items if before.items else ())
-        if item not in before.items and not any(old in item or item in old for old in replaced)
-    ]
+    # A case that listed no items left them to the paper's own text.
+    added = added_items(before.items, now.items) if before.items else []
     if now.has_my_number and not before.has_my_number and not any(map(_MY_NUMBER.search, [*before.items, *added])):
         added.append("個人番号")
     if now.has_special_care and before.has_special_care is False:

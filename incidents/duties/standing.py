@@ -84,6 +84,7 @@ class FollowUp:
     kind: StatementKind
     words: str
     label: str
+    can_be_waived: bool = False
 
 
 @dataclass(frozen=True)
@@ -267,9 +268,12 @@ def _answers(numbers: Collection[int], day: date) -> dict[int, dict[str, Answer]
     """By case and head, as they stood on `day`: of what the trail holds of each, the last that was given by then."""
     found: dict[int, dict[str, Answer]] = {}
     trail = DutyAnswer.history.filter(incident__in=numbers, answered_on__lte=day).order_by("history_id")
-    columns = ("incident", "head", "reply", "reason", "answered_on", "suggested")
-    for number, head, reply, reason, on, suggested in trail.values_list(*columns):
-        found.setdefault(number, {})[head] = Answer(DutyReply(reply), reason, on, suggested)
+    columns = ("incident", "head", "reply", "reason", "answered_on", "suggested", "judged_items")
+    # An earlier release did not store the items with the answer.
+    versions = Incident.history.filter(id=OuterRef("incident"), history_date__lte=OuterRef("history_date"))
+    items_then = Subquery(versions.order_by("-history_id").values("data_items")[:1])
+    for number, head, reply, reason, on, suggested, items, older_items in trail.values_list(*columns, items_then):
+        found.setdefault(number, {})[head] = Answer(DutyReply(reply), reason, on, suggested, items or older_items or "")
     return found
 
 
@@ -347,7 +351,18 @@ def _follow_ups(
         if not finals:
             yield FollowUp(law, StatementKind.FINAL, words or "調査の結果", "取下げ" if now.is_cancelled else "確報")
         elif words := report_gap(last, now, law) if is_legacy else words:
-            yield FollowUp(law, StatementKind(paper.kind), words, "取下げ" if now.is_cancelled else "続報")
+            can_be_waived = set(last.heads) == set(now.heads) and last.is_cancelled == now.is_cancelled
+            if not (can_be_waived and _is_waived(incident, paper, now)):
+                label = "取下げ" if now.is_cancelled else "続報"
+                yield FollowUp(law, StatementKind(paper.kind), words, label, can_be_waived)
+
+
+def _is_waived(incident: Incident, report: Statement, now: Coverage) -> bool:
+    """Return whether the office has said why these figures and items do not follow that report."""
+    waiver = (incident.waived_updates or {}).get(report.law, {})
+    if waiver.get("report", 0) < report.pk:
+        return False
+    return not report_changes(Coverage(**waiver["coverage"]), replace(now, heads=()), Law(report.law))
 
 
 def _guideline_report(

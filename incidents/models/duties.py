@@ -123,6 +123,7 @@ class DutyAnswer(TrackedModel):
     answered_on = models.DateField("判定日")
     # What the facts said then: an answer against them was given knowingly, one that they left is answered anew.
     suggested = models.CharField("判定時の判定（参考）", max_length=8, choices=DutyReply, blank=True)
+    judged_items = models.TextField("判定時の個人情報の項目", blank=True, editable=False)
 
     class Meta:
         verbose_name = "報告義務の判定"

@@ -126,6 +126,11 @@ class Incident(CountedSaves, DepartmentScoped, TrackedModel, HasPage):
     published_facts = models.JSONField("公表中の内容", null=True, blank=True, editable=False)
     # Closed undecided under a policy of publication. An imported or old case owes none.
     owes_publication = models.BooleanField("公表方法が未決定のまま終了", default=False, editable=False)
+    # Closed while an audience had not heard of a change (incidents.audiences).
+    owes_updates = models.BooleanField("伝えた内容との相違を残して終了", default=False, editable=False)
+    # By the key of an update: the reason for not telling it, and the changes that the reason was given for.
+    waived_updates = models.JSONField("続報・再通知を行わない理由", null=True, blank=True, editable=False)
+    receivers = models.PositiveIntegerField("受け取った相手の数", null=True, blank=True)
     channel = models.CharField("発生経路", max_length=16, choices=Channel, blank=True)
     leakage = models.CharField("漏えい", max_length=8, choices=Harm, blank=True)
     loss = models.CharField("滅失", max_length=8, choices=Harm, blank=True)
@@ -299,6 +304,11 @@ class Incident(CountedSaves, DepartmentScoped, TrackedModel, HasPage):
         return "公表を保留" if self.held_until else self.get_publication_display()
 
     @property
+    def is_harmless(self) -> bool:
+        """It is known that nothing leaked, was lost or was damaged."""
+        return all(getattr(self, name) == Harm.NO for name in HARMS)
+
+    @property
     def harm_words(self) -> str:
         """「漏えいのおそれ、毀損」."""
         endings = {Harm.YES: "", Harm.FEARED: "のおそれ"}
@@ -309,7 +319,7 @@ class Incident(CountedSaves, DepartmentScoped, TrackedModel, HasPage):
     @property
     def occurred_words(self) -> str:
         """When it occurred, as understood: 令和3年5月ごろ, both ends of a range, or 不明."""
-        return occurrence.display(self.occurred_on) + self.occurred_on.qualifier
+        return occurrence.told(self.occurred_on)
 
     @property
     def first_known_on(self) -> PartialDate:

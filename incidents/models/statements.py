@@ -75,6 +75,8 @@ class Statement(Dispatched, CountedSaves, SealableRow, FrozenOnceIssued):
     # Of a leak report: to which law's; both may be owed.
     law = models.CharField("法律", max_length=8, choices=Law, blank=True)
     is_voluntary = models.BooleanField("任意の報告", default=False, editable=False)
+    # False in a paper of an earlier release, whose approval must not lapse because drafts say more now.
+    has_particulars = models.BooleanField("詳細の記載", default=False, editable=False)
     status = models.CharField("状態", max_length=8, choices=StatementStatus, default=StatementStatus.DRAFT)
     # The day on the paper, which chooses its layout; its Dispatch has the day on which it was sent.
     paper_day = models.DateField("書類の日付")

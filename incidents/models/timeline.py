@@ -48,6 +48,8 @@ class TimelineEvent(TrackedModel):
     # What outsiders read in place of `text`; empty in a line that `is_worded`: it is left out.
     public_text = models.TextField("対外的な文", blank=True, validators=[reason_text])
     is_worded = models.BooleanField("対外的な文を確認済み", default=False, editable=False)
+    # A department wrote it after the office had taken the incident over.
+    is_unread = models.BooleanField("未確認の追加の報告", default=False, editable=False)
     is_key = models.BooleanField("重要", default=False)
     # The one order of the lines; a line without a day belongs to the day of the line before it.
     position = models.PositiveSmallIntegerField("順", default=0)

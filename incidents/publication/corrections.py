@@ -4,13 +4,13 @@ import re
 import unicodedata
 from collections.abc import Iterable, Mapping
 
-from common.wareki import PartialDate
+from common.wareki import PartialDate, Precision
 from history.errors import DomainError
 from history.facts import ChangedFact
 from incidents import occurrence
 from incidents.cases.figures import UNITS
 from incidents.models import Counted, Incident, IncidentDepartment, Quantity
-from incidents.publication.wording import public_words
+from incidents.publication.wording import public_cause, public_words
 
 LABELS = {
     "kind": "種別", "month": "発生日", "department": "所管", "actor": "発生元", "content": "内容",
@@ -28,7 +28,7 @@ def facts_from(incident: Incident, shares: Iterable[IncidentDepartment], counts:
         "actor": incident.actor_words,
         "content": public_words(incident),
         "figures": "、".join(map(str, counts)),
-        "cause": incident.cause,
+        "cause": public_cause(incident),
     }
 
 
@@ -50,9 +50,13 @@ def keep_published(incident: Incident, before: dict[str, str]) -> None:
     incident.published_facts = None if is_true else published
 
 
+def figures_in(text: str) -> set[int]:
+    return {int(digits.replace(",", "")) for digits in _FIGURE.findall(unicodedata.normalize("NFKC", text))}
+
+
 def former_figure(incident: Incident, text: str) -> int | None:
     """A count in `text` that the incident has had and has no more, unless the text also gives the present ones."""
-    said = {int(one.replace(",", "")) for one in _FIGURE.findall(unicodedata.normalize("NFKC", text))}
+    said = figures_in(text)
     rows = list(incident.quantities.filter(counted=Counted.AFFECTED, value__isnull=False)) if said else []
     now = {row.value for row in rows if not row.is_removed}
     return None if now and now <= said else min(said & ({row.value for row in rows} - now), default=None)
@@ -69,6 +73,10 @@ def require_present_figures(incident: Incident, text: str) -> None:
 
 def _month_words(day: PartialDate) -> str:
     """「令和6年5月」, never the day; the year where no month is known."""
+    if occurrence.is_unknown(day):
+        return occurrence.display(day)
+    if ends := occurrence.ends_of(day):
+        return "～".join(dict.fromkeys(map(_month_words, ends)))
     if day.start is None or day.end is None or (day.start.year, day.start.month) != (day.end.year, day.end.month):
-        return day.display()
-    return occurrence.month_words(day.start)
+        return day.told()
+    return occurrence.month_words(day.start) + ("" if day.basis == Precision.DAY else day.qualifier)

@@ -15,7 +15,7 @@ from typing import Any
 from django.utils.safestring import SafeString
 
 from common import fiscal_year
-from common.wareki import PartialDate, era_of, format_date
+from common.wareki import PartialDate, Precision, era_of, format_date
 from files import issued
 from history.facts import ChangedFact
 from incidents import occurrence
@@ -23,6 +23,7 @@ from incidents.ditto import DITTO, contract
 from incidents.models import ActorKind, Incident, Publication, YearlyTable
 from incidents.publication import yearly
 from incidents.publication.publishing import public_words
+from incidents.publication.wording import public_cause
 from printing import output, pdf, sheets
 from printing.sheets import Sheet, register
 
@@ -78,13 +79,19 @@ def row_of(line: yearly.Line) -> dict[str, Any]:
         return {**told, "summary": WITHHELD, **nothing}
     return {
         **told,
-        "month": month_words(incident.occurred_on),
+        "month": month_words(incident.occurred_on) + _qualifier(incident),
         "actor": actor_words(incident),
         "summary": public_words(incident),
         "figures": [str(one) for one in line.quantities],
-        "cause": incident.cause,
+        "cause": public_cause(incident),
         "departments": list(line.departments),
     }
+
+
+def _qualifier(incident: Incident) -> str:
+    """Return the ごろ of a month or a year. An incident from a published table keeps that table's words."""
+    day = incident.occurred_on
+    return day.qualifier if incident.has_private_note and day.basis != Precision.DAY else ""
 
 
 def month_words(day: PartialDate) -> str:

@@ -5,13 +5,16 @@ them: it came from a published table, or an earlier release has published its no
 """
 
 import re
+from collections.abc import Sequence
 
 from common.municipality import localize
-from incidents.models import ActorKind, Channel, Incident, Recipient, StatementKind
+from incidents.models import ActorKind, CauseCertainty, Channel, Incident, Quantity, Recipient, StatementKind
 from incidents.models.choices import Harm
+from incidents.models.quantities import PERSONS
 
 LETTER_TITLE = "個人情報に係る事故について"  # others may see a letter's heading, so it is the same in every case
 FOR_OUTSIDE = (StatementKind.NOTICE, StatementKind.PRESS_RELEASE)
+OPEN_ADDRESSES = (Channel.MAIL_CC, Channel.MAIL_TO)
 MEDIA: dict[str, str] = {
     Channel.POST: "郵送物",
     Channel.INTERNAL_POST: "交換便の送付物",
@@ -42,6 +45,8 @@ WAYS: dict[str, tuple[str, str]] = {
     Channel.WEB: ("ウェブサイトで閲覧できた", "{what}が、ウェブサイトで{whom}に見える状態になっていました。"),
     "lost": ("紛失した", "{what}を紛失しました。"),
     "discarded": ("誤って廃棄・消去した", "{what}を、誤って廃棄しました。"),
+    "missing": ("所在が分からない", "{what}の所在が、分からなくなっています。"),
+    "collected": ("必要のない個人情報を集めた", "{what}を、必要がないにもかかわらず収集しました。"),
     "stolen": ("盗まれた", "{what}が盗難に遭いました。"),
     Channel.INTRUSION: ("不正アクセスを受けた", "{what}を保存した機器が、不正アクセスを受けました。"),
     Channel.RANSOMWARE: (
@@ -97,3 +102,18 @@ def public_title(incident: Incident) -> str:
 def public_words(incident: Incident) -> str:
     """公表する内容, which is also the 概要 of the letter."""
     return incident.public_summary or (proposed_summary(incident) if incident.has_private_note else incident.summary)
+
+
+def public_cause(incident: Incident) -> str:
+    """A presumed cause says so. An incident from a published table keeps that table's words."""
+    is_presumed = incident.cause and incident.has_private_note and incident.cause_certainty == CauseCertainty.PRESUMED
+    return f"{incident.cause}（推定）" if is_presumed else incident.cause
+
+
+def receivers_of(incident: Incident, counts: Sequence[Quantity]) -> str:
+    """Return how many received the data, or "". A mail with open addresses went to the affected persons themselves."""
+    if incident.receivers:
+        return f"{incident.receivers:,}名"
+    if incident.channel not in OPEN_ADDRESSES:
+        return ""
+    return "、".join(str(count).replace(PERSONS, "名") for count in counts if count.value and count.unit == PERSONS)

@@ -1,6 +1,6 @@
 """書類の検査: whether a sheet about an incident is owed, of what day it is, and what keeps it from going out."""
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 from datetime import date
 
@@ -12,6 +12,7 @@ from dispatches import kinds, register
 from history import facts as stored_facts
 from history.errors import DomainError
 from history.facts import ChangedFact
+from incidents.audiences import sequels
 from incidents.duties import owed_laws
 from incidents.duties.scope import read_scope
 from incidents.duties.standing import duties_of
@@ -26,12 +27,13 @@ from incidents.models import (
     StatementKind,
     StatementSection,
     StatementStatus,
+    Style,
 )
 from incidents.publication.corrections import former_figure, require_present_figures
 from incidents.publication.wording import FOR_OUTSIDE, is_worded
 from incidents.statements import completeness, composition, form_items, joint_releases, outside
 from incidents.statements.comparison import numbers_in
-from incidents.statements.contacts import contact_on
+from incidents.statements.contacts import contact_on, without_leavers
 from incidents.statements.facts import Facts, facts_of
 from incidents.statements.sheets import code_of, values
 from incidents.statements.staff_names import require_no_staff_names
@@ -39,6 +41,8 @@ from printing import sheets
 from printing.models import SheetLayout
 from printing.prose.filling import TO_FILL
 from web.obstacles import Obstacle
+
+_OPENING = ("to", "when", "where", "lead", "basis", "report_type")
 
 
 class NotOwed(DomainError):
@@ -219,8 +223,9 @@ def sections_to_edit(statement: Statement) -> list[StatementSection]:
 
 def section_of(statement: Statement, one: composition.Drafted) -> StatementSection:
     """Unsaved."""
+    text = without_leavers(one.text) if statement.law and one.key == "contact" else one.text
     return StatementSection(
-        statement=statement, key=one.key, heading=one.heading, style=one.style, text=one.text, drafted=one.text
+        statement=statement, key=one.key, heading=one.heading, style=one.style, text=text, drafted=one.text
     )
 
 
@@ -267,15 +272,33 @@ def drafted_now(statement: Statement) -> list[composition.Drafted]:
 
 def drafted_from(facts: Sequence[Facts], statement: Statement, wording: Mapping) -> list[composition.Drafted]:
     """The sections that `facts`, one for each of its incidents, give the statement."""
-    if statement.kind in FOR_OUTSIDE:
-        facts = [outside.for_outside(one) for one in facts]
-    return _composed(facts, statement, wording)
+    worded = [outside.for_outside(case) for case in facts] if statement.kind in FOR_OUTSIDE else facts
+    sections = _composed(worded, statement, wording)
+    place = next((place for place, section in enumerate(sections) if section.key not in _OPENING), 0)
+    return [*sections[:place], *_additions(facts, statement), *sections[place:]]
 
 
 def _composed(facts: Sequence[Facts], statement: Statement, wording: Mapping) -> list[composition.Drafted]:
     if wording.get("letterhead"):
         facts = [replace(one, details=form_items.details_of(statement, one)) for one in facts]
+    facts = [replace(case, kind=statement.kind, has_particulars=statement.has_particulars) for case in facts]
     return composition.draft_jointly(facts, statement.kind, statement.law, wording)
+
+
+def _additions(facts: Sequence[Facts], statement: Statement) -> Iterator[composition.Drafted]:
+    """Yield the sections that follow from the case, in whatever layout."""
+    is_release = statement.kind == StatementKind.PRESS_RELEASE
+    if is_release and statement.has_particulars and (organ := form_items.other_organ(statement)):
+        yield composition.Drafted("sender", "発 表 者", Style.HEAD, organ)
+    if statement.status != StatementStatus.DRAFT or statement.incident.status == IncidentStatus.CANCELLED:
+        return
+    keys = {section.key for section in statement.sections.all()} if statement.pk else set()
+    if keys and sequels.SECTION not in keys:  # it was drafted as a first paper
+        return
+    is_correction = "replaces" in keys
+    text = sequels.sequel_text(statement, [case.incident for case in facts], is_correction=is_correction)
+    if text or (keys and not is_correction):  # a change that was taken back leaves the draft too
+        yield composition.Drafted(sequels.SECTION, sequels.REPORT_HEADING if statement.law else "", Style.PROSE, text)
 
 
 def behind_the_facts(statement: Statement) -> list[StatementSection]:
@@ -304,7 +327,7 @@ def no_longer_true(statement: Statement) -> list[StatementSection]:
     is_unworded = not any(line.public_text for one in facts for lines in one.strands.values() for line in lines)
     for compose in (drafted_from, _composed) if is_unworded else (drafted_from,):
         then = {one.key: one.text for one in compose(facts, statement, wording_of(statement))}
-        behind = [row for row in behind if not composition.says_the_same(row.key, row.drafted, then[row.key])]
+        behind = [row for row in behind if not composition.says_the_same(row.key, row.drafted, then.get(row.key, ""))]
     return behind
 
 

@@ -25,7 +25,7 @@ ITEMS: Mapping[str, Sequence[str]] = {
     **dict.fromkeys(LEAK_REPORTS, LEAK_ITEMS),
     StatementKind.NOTICE: NOTICE_ITEMS,
 }
-UNHEADED = {"to": "宛名", "lead": "前文", "basis": "根拠"}
+UNHEADED = {"to": "宛名", "lead": "前文", "basis": "根拠", "changes": "前回からの変更"}
 # A gap that is named with its reason.
 _NAMED_GAP = re.compile(r"不明\(理由:(.*)\)[。\s]*", re.DOTALL)
 # Words that end a clause and leave its matter open. That a place or an address is unknown is a finding.

@@ -22,6 +22,7 @@ from incidents.models import (
     NoticeExemption,
     Publication,
     Reach,
+    Recipient,
     Recovery,
     SecondaryDamage,
     StatementKind,
@@ -29,9 +30,9 @@ from incidents.models import (
     Telling,
 )
 from incidents.models.choices import Harm
-from incidents.publication.wording import LETTER_TITLE, public_title, public_words
-from incidents.statements import citing
-from incidents.statements.contacts import contact_on
+from incidents.publication.wording import LETTER_TITLE, OPEN_ADDRESSES, public_title, public_words
+from incidents.statements import citing, particulars
+from incidents.statements.contacts import contact_on, contact_unit
 from incidents.statements.facts import Facts
 from incidents.statements.form_items import FACILITY, LAW, UNKNOWN_YET, WITHDRAWN
 from incidents.timeline import printed_rows
@@ -75,6 +76,7 @@ _REWORDED = {  # released
     "扱っていた数": "取扱数",
     "で、代わりの措置をとる": "なため、代替措置を講じる",
 }
+_FOR_COUNCIL = {"persons": "件数・人数", "data_items": "個人情報の項目", "cause": "原因"}
 Spec = Mapping[str, Any]
 Wording = Mapping[str, Any]
 
@@ -207,6 +209,7 @@ def _overview(facts: Facts, spec: Spec, wording: Wording) -> str:
     """Only the Commission reads the department's own words. What has no section in this layout is told here."""
     incident, keys = facts.incident, {one["key"] for one in wording["sections"]}
     lines = [incident.summary if facts.law else public_words(incident)]
+    lines += particulars.sentences(facts) if facts.has_particulars else ()
     lines += [_RECOVERY.get(incident.recovery, ""), incident.recovery_note]
     if "secondary_damage" not in keys:
         lines += [_DAMAGE.get(incident.secondary_damage, ""), incident.secondary_damage_note]
@@ -214,14 +217,26 @@ def _overview(facts: Facts, spec: Spec, wording: Wording) -> str:
         lines.append(incident.remarks)
     if facts.details and incident.harm_words:
         lines.append(f"事故の態様：個人情報の{incident.harm_words}")
-    if facts.details and not facts.law:
+    elif facts.has_particulars and incident.harm_words:
+        lines.append(f"この事故により、個人情報の{incident.harm_words}が生じました。")
+    if facts.has_particulars and facts.law:
+        lines += particulars.for_commission(incident)
+    is_for_council = facts.has_particulars and facts.kind == StatementKind.COUNCIL_REPORT and incident.has_private_note
+    if is_for_council or (facts.details and not facts.law):
         days = {"発生日": incident.occurred_words, "発覚日": incident.first_known_on.told()}
         lines += [f"{label}：{day}" for label, day in days.items() if day]
+    for key, label in _FOR_COUNCIL.items():
+        if is_for_council and key not in keys and (words := _DRAFTS[key](facts, spec, wording)):
+            lines.append(f"{label}：{words}")
     return "\n".join(filter(None, lines))
 
 
 def _course(facts: Facts, spec: Spec, wording: Wording) -> str:
-    return _rows(facts.strands[Strand.COURSE], spec, wording)
+    entries = facts.strands[Strand.COURSE]
+    has_usage = any(section["key"] == "usage" for section in wording["sections"])
+    if facts.has_particulars and facts.kind == StatementKind.COUNCIL_REPORT and not has_usage:
+        entries = printed_rows.in_order([*entries, *facts.strands[Strand.USAGE]])
+    return _rows(entries, spec, wording)
 
 
 def _usage(facts: Facts, spec: Spec, wording: Wording) -> str:
@@ -237,9 +252,12 @@ def _rows(entries: list[Entry], spec: Spec, wording: Wording) -> str:
 def _response(facts: Facts, spec: Spec, wording: Wording) -> str:
     """What the ward did, and whom it told where no line of the timeline says so."""
     lines = facts.strands[Strand.RESPONSE]
-    told = [
-        Entry(one.told_on, "", told_words(one, facts.is_polite)) for one in facts.tellings if not _is_said(one, facts)
-    ]
+    tellings = [telling for telling in facts.tellings if not _is_said(telling, facts)]
+    if facts.incident.has_private_note:
+        tellings = [particulars.unnamed(telling) for telling in tellings]
+    told = [Entry(telling.told_on, "", told_words(telling, facts.is_polite)) for telling in tellings]
+    if facts.has_particulars:  # reports under two laws on one day would read the same
+        told = [line for place, line in enumerate(told) if tellings[place].persons or line not in told[:place]]
     rows = printed_rows.by_column(printed_rows.in_order([*lines, *told]), facts.last_day)
     if spec["style"] == "timeline":
         return printed_rows.written(rows)
@@ -275,15 +293,16 @@ def _lost(facts: Facts, spec: Spec, wording: Wording) -> str:
 def _measures(facts: Facts, spec: Spec, wording: Wording) -> str:
     """One a line, numbered where the layout says so: 「（１）…」."""
     mark = spec.get("mark", "")
+    done = facts.done_measures if facts.has_particulars and not facts.is_polite else ()
     return "\n".join(
-        mark.replace("{n}", str(number).translate(_FULL)) + text.replace("\n", "")
+        mark.replace("{n}", str(number).translate(_FULL)) + text.replace("\n", "") + (DONE if text in done else "")
         for number, text in enumerate(facts.measures, 1)
     )
 
 
 def _contact(facts: Facts, spec: Spec, wording: Wording) -> str:
-    name = facts.departments[0] if facts.departments else ""
-    return contact_on(facts.incident.contact, facts.day) or f"{name}\n電話　{TO_FILL}"
+    name = contact_unit(facts.departments)
+    return contact_on(facts.incident.contact, facts.day) or f"{name}\n電話　{TO_FILL}".strip()
 
 
 def _data_items(facts: Facts, spec: Spec, wording: Wording) -> str:
@@ -313,23 +332,41 @@ def _damage(facts: Facts, spec: Spec, wording: Wording) -> str:
 
 def _may_have_leaked(facts: Facts) -> bool:
     """Data that was only lost or damaged cannot be misused, so nobody is warned of that."""
-    return not facts.incident.harm_words or facts.incident.leakage not in ("", Harm.NO)
+    incident = facts.incident
+    if incident.leakage:
+        return incident.leakage != Harm.NO
+    return not incident.harm_words and incident.recipient != Recipient.NOBODY
 
 
 def _advice(facts: Facts, spec: Spec, wording: Wording) -> str:
     """What follows from the data, above the layout's own words."""
-    return "\n".join(words for name, words in _ADVICE.items() if getattr(facts.incident, name))
+    risks = {name for name in _ADVICE if getattr(facts.incident, name)}
+    if facts.has_particulars and any("rule43-2" in (head.code, head.counterpart) for head in facts.heads):
+        risks.add("risks_property")
+    lines = [words for name, words in _ADVICE.items() if name in risks]
+    if facts.has_particulars and facts.incident.channel in OPEN_ADDRESSES:
+        lines.insert(0, particulars.DELETION_REQUEST)
+    return "\n".join(lines)
 
 
 def _person_response(facts: Facts, spec: Spec, wording: Wording) -> str:
     incident = facts.incident
     told = facts.told(Audience.PERSONS)
-    rows = printed_rows.by_column([Entry(one.told_on, "", told_words(one)) for one in told], BLANK)
+    entries = [Entry(telling.told_on, "", told_words(telling) + _how(telling, facts)) for telling in told]
+    rows = printed_rows.by_column(entries, BLANK)
     lines = [f"{row.when}　{row.text}" for row in rows]
     if incident.notice_exemption == NoticeExemption.DIFFICULT or (incident.notice_exemption and facts.law == Law.ACT):
         number = f"{incident.exempt_persons:,}名：" if incident.exempt_persons else ""
         lines += [number + incident.get_notice_exemption_display(), incident.substitute_measure]
     return "\n".join(filter(None, lines))
+
+
+def _how(telling: Telling, facts: Facts) -> str:
+    """Return the means, unless it was the usual letter, and what the persons were asked to do."""
+    parts = [] if telling.means in ("", Means.LETTER) else [f"方法：{telling.get_means_display()}"]
+    if telling.asked:
+        parts.append(f"依頼事項：{telling.asked}")
+    return f"（{'、'.join(parts)}）" if parts and facts.has_particulars else ""
 
 
 def _publication(facts: Facts, spec: Spec, wording: Wording) -> str:

@@ -1,13 +1,20 @@
-"""An incident's 問合せ先 is typed text, so the name of a 課 in it can outlast the 課."""
+"""A 問合せ先 is typed text, so it can outlast the 課 or the officer that it names."""
 
 import re
+from collections.abc import Sequence
 from datetime import date
 
-from django.db.models import F, OuterRef, Subquery, Value
+from django.db.models import Exists, F, OuterRef, Subquery, Value
 from django.db.models.functions import Length
+from django.utils import timezone
 
 from common.repeated_reads import read_once
+from organization.models import Assignment, Role, User
 from organization.models.departments import Department, successors_on
+from printing.prose.filling import TO_FILL, letters
+
+_SCHOOL = re.compile("(学校|幼稚園|保育園|こども園|一貫校)$")
+_PERSONAL_LINE = re.compile(r"^(担当者|メール)[ 　:：]+(.*)$", re.MULTILINE)
 
 
 @read_once
@@ -33,3 +40,33 @@ def contact_on(contact: str, day: date) -> str:
         return contact
     names = "|".join(r"\s*".join(map(re.escape, name)) for name in sorted(present, key=len, reverse=True))
     return re.sub(rf"(旧\W?)?({names})", lambda found: present.get("".join(found[0].split())) or found[0], contact)
+
+
+def contact_unit(departments: Sequence[str]) -> str:
+    """Propose the first that is no school, whose name and telephone would tell the public whose pupils they are."""
+    return next((name for name in departments if not _SCHOOL.search(name)), "")
+
+
+def leavers_in(contact: str) -> list[str]:
+    """Return the former officers whom a report's contact names, in full or by a family name that no successor has."""
+    if not contact or f"担当者　{TO_FILL}" in contact:
+        return []
+    named = {letters(value) for _, value in _PERSONAL_LINE.findall(contact)}
+    officers = _officers()
+    present = {name.split()[0] for name, is_present in officers if is_present}
+    leavers = [name for name, is_present in officers if not is_present and (name, True) not in officers]
+    return [name for name in leavers if letters(name) in letters(contact) or name.split()[0] in named - present]
+
+
+def without_leavers(contact: str) -> str:
+    """Blank the name and the mail address that a new report would take over from somebody who has left."""
+    return _PERSONAL_LINE.sub(rf"\1　{TO_FILL}", contact) if leavers_in(contact) else contact
+
+
+@read_once
+def _officers() -> list[tuple[str, bool]]:
+    """Return the name of everybody who has worked in the office, and whether they still do."""
+    ever = Assignment.history.filter(role=Role.OFFICE).values("user_id")
+    today = Assignment.objects.as_of(timezone.localdate()).filter(role=Role.OFFICE, user__is_active=True)
+    users = User.objects.filter(pk__in=ever).annotate(is_present=Exists(today.filter(user=OuterRef("pk"))))
+    return [(name, is_present) for name, is_present in users.values_list("name", "is_present") if letters(name)]

@@ -45,6 +45,9 @@ class Facts:
     law: str = ""
     details: Mapping[str, str] = field(default_factory=dict)
     done_measures: Sequence[str] = ()
+    counts: Sequence[Quantity] = ()  # the affected figures
+    kind: str = ""
+    has_particulars: bool = False  # as the paper has
 
     @property
     def last_day(self) -> PartialDate:
@@ -83,6 +86,7 @@ def facts_of(incident: Incident, day: date) -> Facts:
         day=day,
         strands={strand: _strand(events, strand, day) for strand in Strand.values},
         figures=figures,
+        counts=[quantity for quantity in quantities if quantity.counted == Counted.AFFECTED],
         measures=[one.text for one in measures],
         done_measures=[one.text for one in measures if one.done_on and one.done_on <= day],
         tellings=[one for one in incident.tellings.as_of(day) if not _is_by_paper(one, day)],

@@ -59,6 +59,13 @@ def _department(key: int) -> Department:
     return Department.objects.select_related("parent__parent__parent").get(pk=key)
 
 
+def other_organ(statement: Statement) -> str:
+    """Return the name of the sending 実施機関, unless that is the municipality's head."""
+    head = organ_name()  # first, because `holders_of` names an organ by the municipality that was last read
+    holder = holders_of([statement.incident_id])[statement.incident_id][0]
+    return "" if holder.organ == head else holder.organ
+
+
 def signer(statement: Statement) -> str:
     """The 実施機関 with its head on the day of the paper."""
     return read_once(signature)(sender(statement), statement.paper_day)

@@ -4,11 +4,13 @@ from collections.abc import Iterator, Sequence
 from copy import copy
 from dataclasses import replace
 
-from common.wareki import BLANK
-from incidents.models import Strand
+from common.wareki import BLANK, PartialDate
+from incidents import occurrence
+from incidents.models import Strand, Telling
 from incidents.publication.polite_style import polite
 from incidents.statements.composition import DONE, told_words
 from incidents.statements.facts import Facts
+from incidents.statements.particulars import unnamed
 from incidents.timeline.printed_rows import Entry, in_order
 
 
@@ -21,19 +23,36 @@ def for_outside(facts: Facts) -> Facts:
     for name in ("public_summary", "recovery_note", "secondary_damage_note", "remarks"):
         setattr(incident, name, polite(getattr(incident, name)))
     strands = {strand: list(_public_lines(lines)) for strand, lines in facts.strands.items()}
-    days = ((incident.occurred_on, "事故が発生しました。"), (incident.first_known_on, "事故が判明しました。"))
-    told = {line.day.start for line in strands[Strand.COURSE]}
-    untold = [Entry(day, "", text) for day, text in days if day and day.start not in told]
-    strands[Strand.COURSE] = in_order([*strands[Strand.COURSE], *untold])
+    strands[Strand.COURSE] = _with_days(strands[Strand.COURSE], incident.occurred_on, incident.first_known_on)
     measures = [_measure(one) + (DONE if one in facts.done_measures else "") for one in facts.measures]
     return replace(facts, incident=incident, strands=strands, measures=measures, is_polite=True)
+
+
+def _with_days(course: list[Entry], occurred_on: PartialDate, known_on: PartialDate) -> list[Entry]:
+    """Add the days of occurrence and of discovery, where no line of the timeline has exactly that date."""
+    is_unknown = occurrence.is_unknown(occurred_on)
+    occurred = "事故が発生した時期は、分かっていません。" if is_unknown else "事故が発生しました。"
+    told = {occurrence.told(line.day) for line in course}
+    first = [Entry(occurred_on, "", occurred)] if occurred_on and occurrence.told(occurred_on) not in told else []
+    last = [Entry(known_on, "", "事故が判明しました。")] if known_on and known_on.told() not in told else []
+    undated = [line for line in course if not line.day]
+    return in_order([*undated, *first, *course[len(undated) :], *last])
 
 
 def as_named(facts: Facts, text: str, *, with_measures: bool) -> Facts:
     """Without the tellings, and the measures, of which `text` says nothing."""
     measures = [one for one in facts.measures if not with_measures or _measure(one) in text or one in text]
-    tellings = [one for one in facts.tellings if told_words(one) in text or told_words(one, True) in text]
+    tellings = [telling for telling in facts.tellings if any(words in text for words in _wordings(telling))]
     return replace(facts, tellings=tellings, measures=measures)
+
+
+def _wordings(telling: Telling) -> list[str]:
+    return [
+        told_words(telling),
+        told_words(telling, True),
+        told_words(unnamed(telling), True),
+        told_words(unnamed(telling)),
+    ]
 
 
 def _measure(text: str) -> str:

@@ -14,18 +14,20 @@ from dispatches.models import Dispatch, Way
 from dispatches.papers import PaperStatus
 from history.facts import ChangedFact, Fact
 from history.writing import Actor
+from incidents.audiences.messages import COMMISSION
 from incidents.models import LEAK_REPORTS, Incident, IncidentStatus, Statement, StatementKind
 from incidents.models.tellings import Audience, Means, Reach, Telling
 from incidents.publication.services.publishing import publish_announced
 from incidents.publication.wording import FOR_OUTSIDE, is_bare, public_words
 from incidents.statements import form_items, services, typed_texts
+from incidents.statements.cautions import cautions_of
 from incidents.statements.changes import changed_sections, changes_of, dated, day_at_issue, head_facts
 from incidents.statements.checks import finished_page, known_day
 from incidents.statements.joint_releases import incidents_of
 from incidents.statements.recipients import notice_recipients
 from organization.municipality import organ_name
 
-_COMMISSION = {"audience": Audience.STATE, "name": "個人情報保護委員会", "means": Means.FORM}
+_COMMISSION = {"audience": Audience.STATE, "name": COMMISSION, "means": Means.FORM}
 # Whom a kind of paper tells, as values of a Telling.
 RECIPIENTS: Mapping[str, dict[str, Any]] = {
     **dict.fromkeys(LEAK_REPORTS, _COMMISSION),
@@ -90,6 +92,7 @@ class Statements(PaperKind):
         services.require_ready(row, on, actor)
 
     def cautions(self, row: Any) -> Iterator[str]:
+        yield from cautions_of(row)
         if row.kind in FOR_OUTSIDE and any(is_bare(public_words(one)) for one in incidents_of(row)):
             yield "事故の対外的な概要が定型文のままです。何があったかが伝わる文になっているか、確認してください。"
         if row.kind == StatementKind.NOTICE and (count := notice_recipients(row)[2]):

@@ -23,6 +23,7 @@ from history.errors import DomainError
 from history.facts import ChangedFact, changes
 from history.once import once, sent_before
 from history.writing import Actor
+from incidents.audiences import sequels
 from incidents.cases.services.receipts import receipt_number_of
 from incidents.models import (
     Incident,
@@ -56,6 +57,7 @@ from incidents.statements.checks import (
     undecided_heads,
     wording_of,
 )
+from incidents.statements.contacts import without_leavers
 from incidents.statements.coverage import named_by
 from incidents.statements.facts import facts_of
 from incidents.statements.files import NOTICE, STATEMENT
@@ -102,11 +104,13 @@ def compose_statement(
     incident: Incident, *, kind: str, law: str, paper_day: date, others: Iterable[Incident] = ()
 ) -> Statement:
     """Unsaved, with the title and issuer that the facts give. Raises NoLayout."""
-    row = Statement(incident=incident, kind=kind, law=law, paper_day=paper_day)
+    row = Statement(incident=incident, kind=kind, law=law, paper_day=paper_day, has_particulars=True)
     head = {
         fact.name: fact.value for fact in head_facts(row, [facts_of(one, paper_day) for one in (incident, *others)])
     }
     row.title, row.issuer = head["title"], head["issuer"]
+    if not others and sequels.is_sequel(row):
+        row.title = row.title[:196] + sequels.TITLE_SUFFIX
     if has_letterhead(row):
         row.seal, row.receipt_number = NO_SEAL, incident.receipt_number
     return row
@@ -247,7 +251,7 @@ def take_facts(statement: Statement, actor: Actor) -> None:
     row.paper_day = day
     for fact in head_facts(row):
         stored = getattr(row, fact.name, "")
-        typed = replace(fact, value=stored.removesuffix("（訂正）"))
+        typed = replace(fact, value=stored.removesuffix("（訂正）").removesuffix(sequels.TITLE_SUFFIX))
         if typed.value and fact.name in dispatch.made_from and not changes(dispatch.made_from, [typed], dispatch.key):
             setattr(row, fact.name, fact.value + stored.removeprefix(typed.value))
     row.check_lock(row.lock)  # whoever has the sheet open sees that it changed
@@ -380,15 +384,21 @@ def draft_correction(old: Statement, sentence: str, on: date, actor: Actor) -> S
     kept = {name: getattr(old, name) for name in ("incident", "kind", "law", "issuer", "seal", "receipt_number")}
     row = Statement(**kept, title=old.title.removesuffix("（訂正）")[:196] + "（訂正）", paper_day=on, token=uuid4())
     row.is_voluntary = old.is_voluntary
+    row.has_particulars = old.has_particulars
     if old.issuer == form_items.signer(old):
         row.issuer = form_items.signer(row)
     give_key(row)
     row.store_as(actor, action="draft_statement")
     for other in incidents_of(old)[1:]:
         JointIncident(statement=row, incident=other).save_as(actor, action="draft_statement")
-    first = StatementSection(key="replaces", text=sentence)
-    for place, one in enumerate([first, *old.sections.filter(is_removed=False).exclude(key=first.key)]):
-        words = {name: getattr(one, name) for name in _COPIED}
+    opening = [StatementSection(key="replaces", text=sentence)]
+    if changed := sequels.sequel_text(row, incidents_of(old), is_correction=True):
+        opening.append(StatementSection(key=sequels.SECTION, text=changed, drafted=changed))
+    copied = old.sections.filter(is_removed=False).exclude(key__in=[section.key for section in opening])
+    for place, section in enumerate([*opening, *copied]):
+        words = {name: getattr(section, name) for name in _COPIED}
+        if row.law and section.key == "contact":
+            words["text"] = without_leavers(section.text)
         StatementSection(statement=row, position=place, **words).save_as(actor, action="draft_statement")
     inherit_facts(Statement.PAPER_KIND, old, row, actor)
     return row

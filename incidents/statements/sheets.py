@@ -14,6 +14,7 @@ from django.db.models import QuerySet
 
 from common.wareki import format_date
 from files import issued
+from incidents.audiences import sequels
 from incidents.models import LEAK_REPORTS, Statement, StatementKind, StatementSection, StatementStatus, Style
 from incidents.timeline import printed_rows
 from printing.letterhead import NO_SEAL, Letterhead
@@ -38,6 +39,7 @@ def values(statement: Statement, sections: Iterable[StatementSection] | None = N
         "number": statement.number,
         "receipt_number": statement.receipt_number,
         "seal": statement.seal,
+        "is_dense": statement.has_particulars,
         "issuers": [line for line in statement.issuer.split("／") if line],
         "sections": [
             {"key": row.key, "heading": row.heading, "style": row.style, "text": row.printed_text}
@@ -62,6 +64,7 @@ def context(values: Mapping[str, Any], layout: Mapping[str, Any], baseline: obje
         "sheet": {"code": layout["code"], "title": layout["title"], "form_label": layout["form_label"]},
         "mark": values.get("mark", ""),
         "arrangement": wording["arrangement"],
+        "is_dense": values.get("is_dense", False),
         "top": top,
         "dated": "" if "{date}" in phrases["top"] else dated,
         "addressees": [line for one in heads if not one["heading"] for line in one["text"].splitlines()],
@@ -105,7 +108,7 @@ def _flush(piece: Piece) -> Piece:
 def _sections(given: Iterable[Mapping[str, str]], wording: Mapping[str, Any]) -> list[dict[str, Any]]:
     """Heading with its number, and the text as rows or as paragraphs."""
     numbers, found, count = NUMBERS.get(wording["numbering"], ""), [], 0
-    unnumbered = {spec["key"] for spec in wording["sections"] if not spec.get("number", True)}
+    unnumbered = {spec["key"] for spec in wording["sections"] if not spec.get("number", True)} | {sequels.SECTION}
     for one in given:
         heading = one["heading"]
         if heading:

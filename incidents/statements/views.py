@@ -26,6 +26,7 @@ from incidents.models import LEAK_REPORTS, Incident, IncidentStatus, Statement, 
 from incidents.publication.services.publishing import published_with
 from incidents.publication.wording import FOR_OUTSIDE, is_bare, public_words
 from incidents.statements import completeness, form_items, services
+from incidents.statements.cautions import cautions_of
 from incidents.statements.checks import (
     NotJoinable,
     has_letterhead,
@@ -119,6 +120,7 @@ def view_statement(request: HttpRequest, pk: int, number: int) -> HttpResponse:
         "missing": missing_parts(statement) if is_draft else [],
         "is_leak_report": statement.kind in LEAK_REPORTS,
         "mark": CANCELLED if statement.incident.status == IncidentStatus.CANCELLED else "",
+        "cautions": cautions_of(statement),
         "unlisted": unlisted_measures(statement.sections.all()) if visible == incidents else [],
         "behind": STATEMENTS.changes_since_issue(statement) if visible == incidents and not is_draft else [],
     }
@@ -164,6 +166,7 @@ def copy_statement(request: HttpRequest, pk: int, number: int) -> HttpResponse:
         "statement": statement,
         "items": [] if changes and not statement.sent_on else items,
         "standing": standing,
+        "cautions": cautions_of(statement),
         "changes": changes,
         "missing": missing_parts(statement) if is_draft else [],
         "may": rules.allowed(request.user, _ACTIONS, statement.incident) if is_draft else set(),
@@ -182,6 +185,10 @@ class StatementView(ServiceView):
 
 class WordedStatementView(StatementView, ServiceFormView):
     """Its page leads first to the desk, while nobody has said what happened."""
+
+    @cached_property
+    def paper_cautions(self) -> list[str]:
+        return cautions_of(self.object)
 
     def get(self, request: HttpRequest, *args: Any, **kwargs: Any) -> HttpResponse:
         row = self.object

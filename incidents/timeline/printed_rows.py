@@ -9,6 +9,7 @@ from collections.abc import Iterable, Sequence
 from typing import NamedTuple
 
 from common.wareki import BLANK, PartialDate, Precision, format_date
+from incidents import occurrence
 from printing.prose.cleaning import BAR
 
 _WEEKDAY = re.compile(r"（[月火水木金土日]）")
@@ -59,7 +60,7 @@ def by_day_lines(entries: Sequence[Entry], mark: str = "") -> list[Row]:
     rows, above = [], BLANK
     for entry in entries:
         is_new = bool(entry.day) and not _same(entry.day, above)
-        day = f"{mark}{entry.day.told()}" if is_new else ""
+        day = f"{mark}{occurrence.told(entry.day)}" if is_new else ""
         if is_new and entry.time:
             rows.append(Row(day, "", is_day=True))
         rows.append(Row(entry.time or day, _one_line(entry.text)))
@@ -90,12 +91,20 @@ def _short(day: PartialDate, above: PartialDate) -> str:
     """「令和2年6月」, 「8月」 in the same year, 「令和3年11月19日」; a year or 年度 alone is never left out."""
     words, before = _long(day), _long(above)
     year = _YEAR.match(words)
-    if year and before.startswith(year[0]) and above.basis not in (Precision.YEAR, Precision.FISCAL_YEAR):
+    if (
+        year
+        and before.rpartition("～")[2].startswith(year[0])
+        and above.basis not in (Precision.YEAR, Precision.FISCAL_YEAR)
+    ):
         return words[year.end() :]
     return words
 
 
 def _long(day: PartialDate) -> str:
+    if occurrence.is_unknown(day):
+        return occurrence.UNKNOWN
+    if occurrence.ends_of(day):
+        return _WEEKDAY.sub("", occurrence.told(day))
     if day.basis == Precision.DAY and day.start and not day.is_open:
         return format_date(day.start) + day.qualifier
     return _WEEKDAY.sub("", day.told())

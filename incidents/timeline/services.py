@@ -6,16 +6,27 @@ meant: new lines go to the end, as they were typed. Within a day the order is al
 """
 
 from collections.abc import Collection, Mapping, Sequence
+from datetime import date
 from typing import Any
 
+from django.core.exceptions import ValidationError
 from django.db import transaction
+from django.db.models import Max
+from django.urls import reverse
+from django.utils import timezone
 
+from common.wareki import PartialDate
+from history.errors import StalePage
 from history.writing import Actor
 from incidents.cases.services.rows import locked, locked_row
 from incidents.cases.stamps import check_stamp
-from incidents.models import Incident, Strand, TimelineEvent
+from incidents.models import Incident, IncidentStatus, Strand, TimelineEvent
 from incidents.timeline.chronicle import days_of, in_order, place_of
 from incidents.timeline.chronicle_reading import Line
+from notices.services import tell
+from organization import rules
+from organization.charge_holders import holders
+from organization.models import Role
 
 EVENT_FIELDS = ("day", "time", "text", "strand", "is_key")
 
@@ -29,17 +40,68 @@ def edit_timeline(
     `is_public`: they were typed for outsiders. Answers the new rows. Raises NotPermitted, ValidationError.
     """
     incident = locked(incident, actor, "edit_timeline")
+    return _add_lines(incident, lines, actor, "edit_timeline", strand, is_public)
+
+
+@transaction.atomic
+def send_new_facts(incident: Incident, *, found_on: date, text: str, on: date, actor: Actor) -> Incident:
+    """Add a department's new finding to the timeline, also after the closing. Raises ValidationError."""
+    incident = locked(incident, actor, "send_new_facts")
+    if not (incident.occurred_on.start or found_on) <= found_on <= on:
+        raise ValidationError({"found_on": "事故の発生日から本日までの日を入力してください。"})
+    _add_lines(incident, [Line(PartialDate.of(found_on), "", text)], actor, "send_new_facts")
+    return incident
+
+
+@transaction.atomic
+def review_new_facts(incident: Incident, *, seen: int, actor: Actor) -> Incident:
+    """Mark the departments' lines as read. Raises StalePage where `seen` is no longer the `last_report_key`."""
+    incident = locked(incident, actor, "review_new_facts")
+    if seen != last_report_key(incident):
+        raise StalePage
+    for event in incident.events.in_use().filter(is_unread=True):
+        event.store_as(actor, action="review_new_facts", is_unread=False)
+    return incident
+
+
+def last_report_key(incident: Incident) -> int:
+    writes = TimelineEvent.history.filter(incident=incident, is_unread=True)
+    return writes.aggregate(last=Max("history_id"))["last"] or 0
+
+
+def _is_news(incident: Incident, actor: Actor) -> bool:
+    """The office reads the earlier lines when it accepts the incident."""
+    return incident.status != IncidentStatus.REPORTED and not rules.is_granted(actor, "review_new_facts")
+
+
+def _alert_office(incident: Incident) -> None:
+    text = f"事故{incident.receipt_number}について、所管課から追加の報告があります。"
+    for user in holders([Role.OFFICE], timezone.localdate()):
+        tell(user, text, reverse("review_new_facts", args=[incident.pk]), [("new_facts", incident)])
+
+
+def _add_lines(
+    incident: Incident,
+    lines: Sequence[Line],
+    actor: Actor,
+    action: str,
+    strand: str = Strand.COURSE,
+    is_public: bool = False,
+) -> list[TimelineEvent]:
+    is_news = _is_news(incident, actor)
     rows = list(incident.events.in_use())
     standing = {(row.day.start, row.day.end, row.time, row.text, row.strand) for row in rows}
     fresh = [line for line in lines if (line.day.start, line.day.end, line.time, line.text, strand) not in standing]
     by_day = in_order(days_of(rows)) and in_order([line.day for line in fresh])
     new = []
     for line in fresh:
-        row = TimelineEvent(incident=incident, strand=strand, **line._asdict())
+        row = TimelineEvent(incident=incident, strand=strand, is_unread=is_news, **line._asdict())
         row.public_text, row.is_worded = line.text if is_public else "", is_public
         rows.insert(place_of(line, days_of(rows)) if by_day else len(rows), row)
         new.append(row)
-    _number(rows, actor, "edit_timeline")
+    _number(rows, actor, action)
+    if new and is_news:
+        _alert_office(incident)
     return new
 
 
@@ -48,7 +110,12 @@ def edit_event(event: TimelineEvent, *, values: Mapping[str, Any], lock: int, ac
     """経緯の編集: `values` of EVENT_FIELDS; it stays in its place. Raises StaleEdit, RowGone."""
     event = locked_row(event, actor, "edit_event")
     check_stamp(event, lock)
-    event.is_worded &= values.get("text", event.text).split() == event.text.split()
+    is_same_text = values.get("text", event.text).split() == event.text.split()
+    is_same_day = values.get("day", event.day) == event.day
+    event.is_worded &= is_same_text
+    if not (is_same_text and is_same_day) and _is_news(event.incident, actor):
+        event.is_unread = True
+        _alert_office(event.incident)
     return event.store_as(actor, action="edit_event", **values)
 
 

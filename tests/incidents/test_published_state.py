@@ -72,7 +72,9 @@ def test_a_new_count_waits_for_a_correction_which_the_old_text_cannot_pass(peopl
     assert public(client, incident) == before
     assert duties_of(Incident.objects.get(), TODAY).notice.groups.owed == 15
     desk = words(opened(office, incident))
-    assert all(one in desk for one in ("公表内容の訂正", "通知した内容（概要）が変わりました", "プレスリリースの訂正"))
+    assert all(
+        one in desk for one in ("公表内容の訂正", "通知した内容（件数・人数）が変わりました", "プレスリリースの訂正")
+    )
 
     (task,) = tasks(officer, "publication_corrections")
     assert all(one in office.get(task.step_url).text for one in ("公表中：120名分", "訂正後：135名分", "変更前の数"))

@@ -14,6 +14,7 @@ from history.errors import DomainError, ReasonRequired
 from history.once import once, sent_before
 from history.writing import Actor
 from incidents import occurrence
+from incidents.audiences.updates import paper_updates
 from incidents.cases.alerts import alert_it, alert_office
 from incidents.cases.contractors import contract_of, require_one_company
 from incidents.cases.figures import Figure
@@ -179,6 +180,7 @@ def close_incident(
         edit_measures(incident, values={"text": line.strip(), "due_on": due_on}, on=on, actor=actor)
     for row in incident.measures.filter(is_removed=False, due_on=None, done_on=None) if due_on else ():
         row.store_as(actor, action="edit_measure", due_on=due_on)
+    incident.owes_updates = any(paper_updates(incident, duties))
     incident.status, incident.closed_under = IncidentStatus.CLOSED, ",".join(duties.scope.laws)
     incident.owes_publication = not incident.publication and policy_on(on) is not None
     return incident.store_as(actor, action="close_incident", reason=reason, ended_on=on)

@@ -37,6 +37,7 @@ from web.editing import ActionView
 from web.forms import ReasonForm
 
 _ACTIONS = [
+    "send_new_facts", "review_new_facts", "waive_update",
     "edit_incident", "accept_incident", "close_incident", "reopen_incident", "cancel_incident", "edit_timeline",
     "edit_tellings", "edit_measures", "answer_duties", "exempt_notice", "open_spread", "settle_severity",
     "draft_statement", "decide_publication", "publish_incident", "undo_incident_acceptance",

@@ -51,6 +51,9 @@ class AnswerDutiesForm(CaseForm):
             )
             self.fields[f"reason_{code}"] = text_box(f"{article}の理由", 2, required=False)
             self.optional_notes |= {f"reply_{code}": "", f"reason_{code}": _need(question)}
+            if question.new_items:
+                self.initial[f"reply_{code}"] = None
+                self.fields[f"reply_{code}"].help_text = format_html("{}", question.contradiction)
 
     @staticmethod
     def of(incident: Incident) -> dict[str, Any]:

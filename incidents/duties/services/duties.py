@@ -61,12 +61,13 @@ def answer_duties(
     if reportable and reportable != (incident.reportable_on, incident.reportable_reason):
         _count_from(incident, *reportable, on)
     before = {row.head: row for row in incident.duty_answers.all()}
+    asked_again = {question.head.code for question in duties_of(incident, on).questions if question.new_items}
     for code, (reply, reason) in answers.items():
         row = before.get(code) or DutyAnswer(incident=incident, head=code)
-        if row.pk and (row.reply, row.reason) == (reply, reason):
+        if row.pk and (row.reply, row.reason) == (reply, reason) and code not in asked_again:
             continue
         row.reply, row.reason, row.answered_on, row.suggested = reply, reason, on, suggested[code]
-        row.store_as(actor, action="answer_duties")
+        row.store_as(actor, action="answer_duties", judged_items=incident.data_items)
     return incident.save_as(actor, action="answer_duties")
 
 

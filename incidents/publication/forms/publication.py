@@ -11,13 +11,15 @@ from common.text import row_number
 from common.validators import long_text, reason_text
 from common.values.dates import Side
 from common.wareki import Precision, format_date
-from incidents.models import Incident, Publication, Strand
+from incidents.duties.forms.tellings import MOST_PERSONS
+from incidents.models import Channel, Incident, Publication, Statement, Strand, TimelineEvent
 from incidents.publication import wording
 from incidents.publication.publishing import HELD, PUBLISHING, names_in
 from incidents.publication.services.publishing import is_published
 from incidents.statements.checks import has_former_contact
-from incidents.statements.contacts import contact_on
+from incidents.statements.contacts import contact_on, contact_unit
 from incidents.statements.facts import facts_of
+from incidents.statements.form_items import other_organ
 from printing.prose.cleaning import clean
 from web.forms import CaseForm, LockedForm, day_box, text_box
 
@@ -88,7 +90,7 @@ class WordingForm(SummaryForm):
     """対外的な件名と概要, and each line of the timeline that a press release prints."""
 
     opens_all = True
-    field_order = ("what", "way", "whom", "public_summary", "public_title", "contact", "telephone")
+    field_order = ("what", "way", "whom", "receivers", "public_summary", "public_title", "contact", "telephone")
 
     public_title = forms.CharField(
         label="対外的な件名", max_length=150, help_text="プレスリリースの件名です。本人への通知の表題には使いません。"
@@ -99,6 +101,15 @@ class WordingForm(SummaryForm):
         validators=[long_text],
         help_text="です・ます体で入力します。日付と人数は、別に記載されます。本人の事情が分かる語は避けてください。",
     )
+    receivers = forms.IntegerField(
+        label="受け取った相手の数",
+        required=False,
+        min_value=1,
+        max_value=MOST_PERSONS,
+        help_text="メールの受信者などの人数です。アドレスが見える状態で送信した場合は、空欄なら対象の人数を記載します。",
+    )
+    # A released POST lacks it, and all its lines were typed for the public.
+    offers_lines = forms.CharField(widget=forms.HiddenInput, required=False, initial="1")
     contact = text_box("問合せ先", 2, help_text="本人への通知とプレスリリースに記載します。")
     telephone = forms.CharField(label="問合せ先の電話番号", max_length=100)
     reason = forms.CharField(widget=forms.HiddenInput, required=False, validators=[reason_text])  # a released POST's
@@ -107,16 +118,41 @@ class WordingForm(SummaryForm):
         super().__init__(*args, incident=incident, **kwargs)
         events = incident.events.in_use().exclude(strand=Strand.USAGE) if incident.has_private_note else ()
         self.lines = {f"line_{event.pk}": event for event in events}
-        for name, event in self.lines.items():
-            label = "　".join(filter(None, [event.day.told(), event.time, event.text]))
-            self.fields[name] = text_box(label, 2, required=False, initial=event.public_text)
-        self.optional_notes = self.optional_notes | dict.fromkeys(self.lines, "空欄の場合は記載しない")
-        self.SECTIONS = (("プレスリリースに記載する経緯（対外的な文に書き直します）", tuple(self.lines)),)
+        self.line_fields = [name for number, event in enumerate(events, 1) for name in self._offer_line(event, number)]
+        heading = "プレスリリースに記載する経緯（チェックを入れた行と、書き直した行のみ記載します）"
+        self.SECTIONS = ((heading, tuple(self.line_fields)),)
         if has_former_contact(incident):
             note = "組織改正のため、課名を改めています。課名、係名、所在地および電話番号を確認してください。"
             self.fields["contact"].help_text = note
         if not any(names_in(str(field.value() or "")) for field in self if field.name != "contact"):
             del self.fields["names_checked"]
+
+    def _offer_line(self, event: TimelineEvent, number: int) -> list[str]:
+        """Add the fields of one line, and return their names."""
+        label = "　".join(filter(None, [f"経緯{number}", event.day.told(), event.time, event.text]))
+        name = f"line_{event.pk}"
+        is_confirmed = event.is_worded and event.public_text
+        self.fields[name] = text_box(
+            label, 2, required=False, initial=event.public_text if is_confirmed else event.text
+        )
+        self.optional_notes = self.optional_notes | {name: "空欄の場合は記載しない" if is_confirmed else ""}
+        if is_confirmed:
+            return [name]
+        self.fields[f"adopt_{name}"] = forms.BooleanField(label=f"経緯{number}をこのまま記載する", required=False)
+        return [name, f"adopt_{name}"]
+
+    def _confirmed_line(self, name: str) -> str:
+        """The department's line may name somebody, so it is printed only once it is ticked or rewritten."""
+        given = self.cleaned_data
+        is_untouched = given[name].split() == self.lines[name].text.split()
+        return "" if given["offers_lines"] and is_untouched and not given.get(f"adopt_{name}", True) else given[name]
+
+    def _facts(self) -> dict[str, object]:
+        facts = {"receivers": self.cleaned_data["receivers"]} if "receivers" in self.data else {}
+        way = self.cleaned_data.get("way")
+        if way in (Channel.MAIL, Channel.MAIL_CC) and self.incident.channel in ("", Channel.MAIL):
+            facts["channel"] = way
+        return facts
 
     def clean(self) -> None:
         """A summary that says what happened."""
@@ -127,19 +163,23 @@ class WordingForm(SummaryForm):
         """The office's wording, else the proposal; the contact is the first 所管 until another is named."""
         ours, names = municipality.current(), facts_of(incident, timezone.localdate()).departments
         contact, _, telephone = contact_on(incident.contact, timezone.localdate()).partition(_TELEPHONE)
+        organ = other_organ(Statement(incident=incident)) or ours.name
+        unit = contact_unit(names or [ours.office])
         return {
             "public_title": incident.public_title or wording.proposed_title(incident),
             "public_summary": wording.public_words(incident),
-            "contact": contact or f"{ours.name}　{names[0] if names else ours.office}\n{ours.address}".strip(),
+            "contact": contact or f"{f'{organ}　{unit}'.strip()}\n{ours.address}".strip(),
+            "receivers": incident.receivers,
             "telephone": telephone.replace("\n", "　"),
             "lock": incident.lock,
         }
 
     def arguments(self) -> dict[str, Any]:
         """The service's arguments."""
-        given = super().arguments()
-        lines = {name: given.pop(name) for name in self.lines}
-        given["lines"] = {self.lines[name].pk: text for name, text in lines.items() if name in self.data}
+        apart = {*self.line_fields, "offers_lines", "receivers"}
+        given = {name: value for name, value in super().arguments().items() if name not in apart}
+        given["lines"] = {row.pk: self._confirmed_line(name) for name, row in self.lines.items() if name in self.data}
+        given["facts"] = self._facts()
         given["contact"] = clean(given["contact"]) + _TELEPHONE + given.pop("telephone")
         return given | {"public_summary": clean(given["public_summary"])}
 

@@ -172,9 +172,11 @@ def word_incident(
     names_checked: bool = False,
     reason: str = "",
     lines: Mapping[int, str] | None = None,
+    facts: Mapping[str, object] | None = None,
 ) -> Incident:
     """対外的な件名と概要, and by their keys the `lines` of the timeline; the public page stays as it is.
 
+    `facts` are the `receivers` and the `channel` that the same form asks for.
     Raises NamesStaff, LooksLikeName, StaleEdit, and DomainError for a summary that does not say what happened.
     """
     incident = locked(incident, actor, "word_incident")
@@ -194,7 +196,7 @@ def word_incident(
     incident.public_title, incident.public_summary, incident.contact = public_title, public_summary, contact
     if is_published(incident):
         keep_published(incident, before)
-    return incident.store_as(actor, action="word_incident", reason=reason, has_private_note=True)
+    return incident.store_as(actor, action="word_incident", reason=reason, has_private_note=True, **facts or {})
 
 
 @transaction.atomic

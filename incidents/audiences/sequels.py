@@ -1,0 +1,81 @@
+"""Words the section in which a further paper says that it is one, and what has changed."""
+
+from collections.abc import Sequence
+
+from common.wareki import format_date
+from incidents.audiences.accounts import Change
+from incidents.audiences.messages import AUDIENCE_OF, Log, Message, logs_of
+from incidents.audiences.updates import COMPARISONS
+from incidents.models import Audience, Incident, Statement
+from incidents.publication.wording import public_title
+
+SECTION = "changes"
+REPORT_HEADING = "前回の報告からの変更"
+TITLE_SUFFIX = "（続報）"
+_UNKNOWN = "調査中"
+_NO_CHANGE = "発生日、個人情報の項目および原因に、変更はありません。"
+
+
+def is_sequel(statement: Statement) -> bool:
+    """Return whether all readers of a new letter or release have heard of the incident. A report has its 報告種別."""
+    log, last = _last_word(statement, statement.incident)
+    return not statement.law and last is not None and _is_known_to_all(log, last, statement.incident)
+
+
+def sequel_text(statement: Statement, incidents: Sequence[Incident], *, is_correction: bool = False) -> str:
+    """The text is empty for a first paper. A correction has a first sentence of its own."""
+    parts = []
+    for incident in incidents:
+        if lines := _lines(statement, incident, is_correction):
+            parts += [f"「{public_title(incident)}」について", *lines] if incidents[1:] else lines
+    return "\n".join(parts)
+
+
+def has_former_summary(statement: Statement) -> bool:
+    """Return whether what happened has changed since the last word, while the public summary has not."""
+    _, last = _last_word(statement, statement.incident)
+    if last is None or last.account.incident.public_summary != statement.incident.public_summary:
+        return False
+    fields = ("summary", "kind_id", "is_wrongful")
+    return any(getattr(last.account.incident, name) != getattr(statement.incident, name) for name in fields)
+
+
+def _last_word(statement: Statement, incident: Incident) -> tuple[Log, Message | None]:
+    if statement.kind not in AUDIENCE_OF:
+        return Log(), None
+    log = logs_of((incident.pk,))[incident.pk]
+    last = log.last_to(AUDIENCE_OF[statement.kind], statement.law)
+    # After an apology or a first call, which count nobody as notified, the paper is still the first.
+    if last is None or last.day > statement.paper_day or not (last.paper or last.reach):
+        return log, None
+    return log, last
+
+
+def _is_known_to_all(log: Log, last: Message, incident: Incident) -> bool:
+    return last.audience != Audience.PERSONS or log.has_reached(log.present_account(incident).persons)
+
+
+def _lines(statement: Statement, incident: Incident, is_correction: bool) -> list[str]:
+    log, last = _last_word(statement, incident)
+    if last is None:
+        return []
+    changes = COMPARISONS[last.audience](last.account, log.present_account(incident))
+    lines = [_line(change, last) for change in changes]
+    if statement.law:
+        return lines or ([] if is_correction else [f"本人の数、{_NO_CHANGE}"])
+    lead = "前回からの変更点は、つぎのとおりです。"
+    if is_correction:
+        return [lead, *lines] if lines else []
+    if not _is_known_to_all(log, last, incident):
+        return [f"既にお知らせした方には、続報となります。{lead}", *lines] if lines else []
+    day = f"{format_date(last.day)}に" if last.paper else "先に"
+    verb = "お知らせ" if last.audience == Audience.PERSONS else "発表"
+    return [f"{day}{verb}した事故の続報です。{lead if lines else _NO_CHANGE}", *lines]
+
+
+def _line(change: Change, last: Message) -> str:
+    if change.is_prose:
+        return f"・{change.label}：以下に、最新の内容を記載しています。"
+    # Nobody knows what was said in a call, so only a paper is quoted.
+    before = f"（前回の時点：{change.before or _UNKNOWN}）" if last.paper else ""
+    return f"・{change.label}：{change.after or _UNKNOWN}{before}"

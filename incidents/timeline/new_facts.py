@@ -1,0 +1,43 @@
+"""The pages on which a department sends new facts after its report, and the office confirms that it has read them."""
+
+from django import forms
+
+from incidents.cases.views.answering import IncidentFormView
+from incidents.timeline import services
+from web.forms import CaseForm, StepForm, day_box, text_box
+
+
+class NewFactsForm(CaseForm):
+    found_on = day_box("判明した日")
+    text = text_box(
+        "新たに判明した事実",
+        5,
+        help_text="人数、項目、原因、発生日など、報告した内容から変わった点を入力します。氏名は入力しないでください。",
+    )
+
+
+class SendNewFactsView(IncidentFormView):
+    form_class = NewFactsForm
+    service = services.send_new_facts
+    heading = "新しい事実の報告"
+    submit_label = "新しい事実を報告"
+    success_message = "新しい事実を報告し、経緯に追加しました。"
+
+
+class ReviewForm(StepForm):
+    seen = forms.IntegerField(widget=forms.HiddenInput)
+
+
+class ReviewNewFactsView(IncidentFormView):
+    form_class = ReviewForm
+    service = services.review_new_facts
+    heading = "所管課からの追加の報告"
+    submit_label = "内容を確認した"
+    success_message = "追加の報告を確認済みにしました。"
+    template_name = "incidents/review_new_facts.html"
+
+    def get_initial(self) -> dict[str, object]:
+        return {"seen": services.last_report_key(self.object)}
+
+    def page_context(self, form: ReviewForm) -> dict[str, object]:
+        return {"lines": self.object.events.in_use().filter(is_unread=True)}

@@ -1,0 +1,119 @@
+"""What the recipients of an incident's papers read in cases that are not the usual leak."""
+
+import pytest
+from django.urls import reverse
+
+from dispatches.services.approvals import approve_dispatch, return_dispatch
+from history.writing import SYSTEM
+from incidents.cases.services.reporting import cancel_incident
+from incidents.models import Incident, StatementKind
+from notices.models import Notice
+from organization.models import Assignment, Role
+from printing.models import SheetLayout
+from tests.dispatches import desk as approval
+from tests.incidents.factories import answered, known
+from tests.incidents.pages import boxes
+from tests.incidents.test_audiences import FACTS, FINAL, LETTER, RELEASE, record_call, submit
+from tests.incidents.test_desk import TODAY, _people, leak
+from tests.incidents.test_statements import complete, drafted, edited, event, issued, page, texts
+from tests.incidents.test_steps import CLEAR
+from tests.organization.factories import DepartmentFactory, person
+from tests.papers.markers import readable
+from tests.wards import shared
+from tests.writes import rolled_back
+
+pytestmark = pytest.mark.django_db
+
+_rows, people = shared(_people)
+
+
+def printed(office, kind, law=""):
+    paper = drafted(Incident.objects.get(), kind, law, TODAY)
+    return readable(office.get(page("view_statement", paper)).context["fragment"])
+
+
+def test_leaflets_that_never_left_the_school_bring_no_warning_and_come_from_the_board(people):
+    office = people[0]
+    school = DepartmentFactory(name="見本中学校", parent__name="教育振興部", parent__parent__name="教育委員会")
+    harms = dict.fromkeys(("leakage", "loss", "damage"), "no")
+    incident = answered(known(department=school, figures="36名分", has_private_note=True, **harms, **CLEAR), TODAY)
+    submit(office, "word_incident", incident, what="リーフレット", way="collected", telephone="1234")
+    for kind in (LETTER, RELEASE):
+        paper = printed(office, kind)
+        assert [words for words in ("不審", "68条", "見本中学校") if words in paper] == []
+        assert "漏えい、滅失および毀損はありません" in paper
+        assert "練馬区教育委員会" in paper.partition("問合せ")[0]
+
+
+def test_a_form_that_went_missing_on_an_unknown_day_is_told_as_that(people):
+    office = people[0]
+    incident = leak("1名分", "rule43_1", has_special_care=True, leakage="feared", **FACTS)
+    submit(office, "edit_incident", incident, occurred_on="不明")
+    record_call(office, incident, name="本人の長女", means="visit", persons=1)
+    release = printed(office, RELEASE)
+    assert "不明事故が発生した時期は、分かっていません。" in release
+    assert "漏えいのおそれ" in release
+    assert "長女" not in release + printed(office, StatementKind.COUNCIL_REPORT)
+    assert "本人の長女(1名)に通知(方法:訪問)" in printed(office, FINAL, "act")
+
+
+def test_the_letter_says_how_many_received_a_mail_and_asks_them_to_delete_it(people):
+    office = people[0]
+    incident = leak(channel="")
+    with rolled_back():
+        submit(office, "word_incident", incident, what="一覧", way="mail", whom="事業者", telephone="1", receivers=3)
+        letter = printed(office, LETTER)
+        assert "メールを受信した方は、3名です。" in letter
+        assert "削除してください" not in letter  # its readers do not have the mail
+    submit(office, "word_incident", incident, what="案内", way="mail_cc", whom="他の受信者", telephone="1")
+    letter = printed(office, LETTER)
+    assert "メールを受信した方は、150名です。" in letter
+    assert "削除してください" in letter
+
+
+def test_each_line_of_the_timeline_is_offered_and_none_is_printed_unconfirmed(people):
+    office = people[0]
+    incident = leak(**FACTS)
+    adopted = event(incident, incident.occurred_on.text, "名簿を送信")
+    private = event(incident, str(TODAY), "長女から連絡")
+    assert boxes(office, reverse("word_incident", args=[incident.pk]))[f"line_{private.pk}"] == private.text
+    submit(office, "word_incident", incident, telephone="1", **{f"adopt_line_{adopted.pk}": "on"})
+    release = printed(office, RELEASE)
+    assert "名簿を送信しました。" in release
+    assert [words for words in ("長女", "事故が発生しました", "事故が判明しました") if words in release] == []
+
+
+def test_after_a_staff_move_the_successor_hears_of_the_approval_and_of_the_former_contact(people):
+    approval.choose()
+    desk = approval.office()
+    incident = leak(**FACTS)
+    contact = f"情報公開課\n担当者　{desk.clerk.name}\nメール　mihon@example.com"
+    issued(edited(complete(drafted(incident, StatementKind.PROMPT, "act", TODAY)), contact=contact), TODAY)
+    final = complete(drafted(incident, FINAL, "act", TODAY))
+    dispatch = approval.submitted(final, desk)
+    approval.submitted(complete(drafted(incident, LETTER, day=TODAY)), desk)
+    hint = f"担当者（{desk.clerk.name}）は、異動"
+    assert hint not in people[0].get(page("issue_statement", final)).text
+    Assignment.objects.get(user=desk.clerk).store_as(SYSTEM, action="edit_organization", valid_to=TODAY)
+    successor = person(Role.OFFICE, desk.department)
+    assert hint in people[1].get(reverse("approve_dispatch", args=[dispatch.pk])).text
+    approve_dispatch(dispatch, on=TODAY, actor=desk.head)
+    for route in ("issue_statement", "copy_statement", "view_statement"):
+        assert hint in people[0].get(page(route, final)).text
+    assert hint in people[0].get(incident.get_absolute_url(), {"paper": final.pk}).text
+    new_contact = texts(drafted(incident, FINAL, "act", TODAY))["contact"]
+    assert new_contact == "情報公開課\n担当者　（記入してください）\nメール　（記入してください）"
+    return_dispatch(dispatch, reason="担当者の変更", actor=desk.head)
+    cancel_incident(incident, reason="誤り", actor=SYSTEM)
+    for words in ("決裁されました", "差し戻されました", "決裁依頼を取りやめました"):
+        notices = Notice.objects.filter(text__contains=words, user__in=[desk.clerk, successor])
+        assert [notice.user for notice in notices] == [successor]
+
+
+def test_the_desk_says_what_an_edited_layout_leaves_out(people):
+    layout = SheetLayout.objects.as_of(TODAY).get(code=RELEASE)
+    layout.wording["sections"] = [section for section in layout.wording["sections"] if section["key"] != "cause"]
+    layout.save_as(SYSTEM, action="load_demo")
+    release = drafted(leak(**FACTS), RELEASE, day=TODAY)
+    desk = people[0].get(release.incident.get_absolute_url(), {"paper": release.pk})
+    assert "入力した内容（原因）は記載されません" in desk.text

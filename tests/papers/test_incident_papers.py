@@ -1,0 +1,231 @@
+"""What an incident's papers and public pages show of what was entered."""
+
+from datetime import date
+
+import pytest
+
+from common.repeated_reads import reading_once
+from history.writing import SYSTEM
+from incidents import occurrence
+from incidents.cases.figures import parse
+from incidents.cases.services.rows import count
+from incidents.models import Counted, Measure, PublicationPolicy, StatementKind, Telling, YearlyTable
+from incidents.publication import sheets as tables
+from incidents.statements.checks import finished_page, sections_to_edit
+from incidents.statements.services import compose_statement
+from tests.incidents.factories import answered, known
+from tests.incidents.test_statements import drafted, event
+from tests.incidents.test_steps import CLEAR
+from tests.papers.declarations import Fields, Variant, public_page, sheet_of
+from tests.papers.markers import FreshRows, check, readable
+from tests.public.factories import ward
+from tests.seeds import seed_layouts
+from tests.wards import shared
+from tests.writes import rolled_back
+
+DAY = date(2024, 6, 3)
+
+
+def build():
+    seed_layouts(SYSTEM)
+    ward()
+    PublicationPolicy(basis="公表基準").save_as(SYSTEM, action="load_demo")
+    facts = CLEAR | {"occurred_on": "R6.5.1", "noticed_on": "R6.5.7", "actor": "contractor", "channel": "mail"}
+    facts |= {"has_private_note": True, "leakage": "feared", "loss": "no", "damage": "no", "is_encrypted": False}
+    facts |= {"recovery": "part", "secondary_damage": "none", "recipient": "other_person", "receivers": 3}
+    incident = answered(known(figures="150名分", **facts), DAY, rule43_4="yes")
+    publication = {"publication": "at_once", "published_on": "R6.5.20", "reportable_on": date(2024, 5, 13)}
+    exemption = {"notice_exemption": "difficult", "substitute_measure": "掲示", "exempt_persons": 4}
+    incident.store_as(SYSTEM, action="load_demo", cause_certainty="presumed", **publication, **exemption)
+    telling = Telling(incident=incident, audience="persons", told_on="R6.5.15", means="visit", persons=9)
+    return {
+        "incident": incident,
+        "quantity": incident.quantities.get(),
+        "event": event(incident, "R6.5.12", "連絡", is_worded=True),
+        "telling": telling.store_as(SYSTEM, action="load_demo"),
+        "measure": Measure(incident=incident, text="研修", done_on=DAY).store_as(SYSTEM, action="load_demo"),
+    }
+
+
+_rows, rows = shared(build)
+
+
+def new_paper(kind, law=""):
+    def render(rows):
+        with reading_once():
+            paper = compose_statement(rows["incident"], kind=kind, law=law, paper_day=DAY)
+            return finished_page(paper, sections_to_edit(paper))
+
+    return render
+
+
+def public_entry(rows):
+    return public_page("public_entry", "incidents", rows["incident"].token)
+
+
+def yearly_sheet(rows):
+    table = YearlyTable(fiscal_year=2024)
+    return tables.fragment(table, tables.values(table), DAY)
+
+
+def yearly_page(route):
+    def render(rows):
+        with rolled_back():
+            table = YearlyTable(fiscal_year=2024, issued_on=date(2025, 6, 2))
+            table.store_as(SYSTEM, action="load_demo", printed=tables.as_it_stands(table))
+            return public_page(route, 2024)
+
+    return render
+
+
+def stored_report(rows):
+    report = drafted(rows["incident"], StatementKind.FINAL, "act", DAY)
+    return {"paper": report, "section": report.sections.get(key="cause")}
+
+
+INTERNAL = "the office's own record"
+BRIEF = "the list gives only what happened, when, to how many and why"
+FOR_COMMISSION = "only the Commission's form asks for it"
+OWN_WORDS = "the department's own words may name somebody"
+JUDGED = "the report states the heads that were judged from it"
+HARM = "leakage loss damage recovery recovery_note secondary_damage secondary_damage_note remarks receivers"
+
+IN_LIST = Fields(
+    shown="kind public_summary cause actor actor_note",
+    says={"occurred_on": "6年5月", "cause_certainty": "（推定）", "department": "収納課"},
+    left_out={
+        OWN_WORDS: "title summary",
+        BRIEF: f"{HARM} data_items noticed_on public_title contact channel has_my_number risks_property is_encrypted",
+        FOR_COMMISSION: "finder media recipient partner department_knew_on reportable_on reportable_reason "
+        "notice_exemption substitute_measure exempt_persons",
+        JUDGED: "has_special_care is_wrongful",
+        INTERNAL: "receipt_year receipt_serial office_knew_on filed_on reported_on owes_publication owes_updates "
+        "cause_code identifiability loss_record_kept activity personal_file outsourcing provision ended_on "
+        "exemption_decided_on closed_under is_serious serious_reason serious_ground publication_ground cancel_reason "
+        "dismissed_knowing_on related_to hold_reason",
+    },
+    steers={
+        "it decides whether and in which state the incident is public": "status publication published_on "
+        "corrected_on published_facts has_private_note held_until",
+        "it ends a task; test_audiences.py shows that the page stays": "waived_updates",
+    },
+)
+IN_RELEASE = IN_LIST.but(
+    shown=f"{HARM} data_items occurred_on noticed_on public_title contact has_my_number is_encrypted",
+    says={"channel": "メールを受信"},
+    left_out={"the office's summary and contact say it": "kind actor actor_note department"},
+)
+FOR_COUNCIL = IN_RELEASE.but(shown="department", left_out={"the council asks at its meeting": "contact"})
+IN_LETTER = IN_RELEASE.but(
+    shown="risks_property receipt_serial",
+    says={"receipt_year": "年度第"},
+    left_out={"others may see the heading": "public_title"},
+)
+IN_REPORT = IN_LETTER.but(
+    shown="summary finder media recipient actor_note department_knew_on reportable_on reportable_reason "
+    "substitute_measure exempt_persons notice_exemption",
+    says={"actor": "委託事業者", "published_on": "5月20日"},
+    left_out={"it is for the persons and the press": "public_summary contact", JUDGED: "risks_property"},
+    steers={"either gives the name of the 委託先": "partner outsourcing"},
+)
+QUANTITY = Fields(
+    shown="value unit of_what is_gross certainty",
+    steers={"what was only handled stands apart": "counted"},
+    values={"certainty": ["about", "at_least"]},
+)
+NO_QUANTITY = QUANTITY.but(left_out={"a notice tells of its reader's own data": QUANTITY.shown})
+EVENT = Fields(
+    shown="day time text",
+    left_out={INTERNAL: "is_key is_unread", "it is for the press": "public_text"},
+    steers={"it selects the lines and their heading": "strand is_worded"},
+)
+PUBLIC_EVENT = EVENT.but(shown="public_text", left_out={OWN_WORDS: "text"})
+NO_EVENT = EVENT.but(left_out={"it has no course of events": EVENT.shown})
+TELLING = Fields(
+    shown="name told_on means persons asked",
+    left_out={INTERNAL: "by_whom note letter"},
+    steers={"it selects the line and its verb": "audience reach"},
+    values={"means": ["phone", "letter"]},
+)
+PUBLIC_TELLING = TELLING.but(left_out={OWN_WORDS: "name asked", FOR_COMMISSION: "means"})
+NO_TELLING = TELLING.but(left_out={"it does not say who else was told": TELLING.shown})
+MEASURE = Fields(
+    shown="text",
+    says={"done_on": "（実施済み）"},
+    left_out={INTERNAL: "department by_whom due_on"},
+    steers={"it is no 再発防止策": "is_substitute"},
+)
+NO_MEASURE = MEASURE.but(left_out={BRIEF: "text done_on"})
+
+
+def of_rows(*fields):
+    return dict(zip(("incident", "quantity", "event", "telling", "measure"), fields, strict=True))
+
+
+def paper_variant(kind, fields, law=""):
+    return Variant(f"{kind} {law}".strip(), f"layout:{kind}", new_paper(kind, law), fields)
+
+
+LISTED = of_rows(IN_LIST, QUANTITY, NO_EVENT, NO_TELLING, NO_MEASURE)
+REPORTED = of_rows(IN_REPORT, QUANTITY, EVENT, TELLING, MEASURE)
+LETTER = paper_variant(StatementKind.NOTICE, of_rows(IN_LETTER, NO_QUANTITY, NO_EVENT, NO_TELLING, MEASURE))
+FROM_FACTS = [
+    paper_variant(StatementKind.PROMPT, REPORTED, "act"),
+    paper_variant(StatementKind.FINAL, REPORTED, "act"),
+    LETTER,
+    paper_variant(StatementKind.PRESS_RELEASE, of_rows(IN_RELEASE, QUANTITY, PUBLIC_EVENT, PUBLIC_TELLING, MEASURE)),
+    paper_variant(StatementKind.COUNCIL_REPORT, of_rows(FOR_COUNCIL, QUANTITY, EVENT, PUBLIC_TELLING, MEASURE)),
+    Variant("public incident", "page:public_entry", public_entry, LISTED),
+    Variant("yearly table", "layout:incident-table page:public_incident_year_pdf", yearly_sheet, LISTED),
+    *(
+        Variant(route, f"page:{route}", yearly_page(route), LISTED)
+        for route in ("public_incident_year", "public_incident_year_csv", "public_incident_year_json")
+    ),
+]
+EDITED_PAPER = Variant(
+    "edited paper",
+    covers="kind:statement",
+    build=stored_report,
+    render=sheet_of("leak-report", "paper"),
+    fields={
+        "paper": Fields(
+            shown="paper_day title issuer number seal receipt_number",
+            left_out={INTERNAL: "issued_on file drop_reason"},
+            steers={"it decides what is drafted": "incident kind law is_voluntary has_particulars status coverage"},
+        ),
+        "section": Fields(
+            shown="heading text follow_up_on",
+            left_out={INTERNAL: "drafted is_asked"},
+            steers={"it is the form of the text": "style"},
+        ),
+    },
+)
+VARIANTS = [*FROM_FACTS, EDITED_PAPER]
+
+
+@pytest.mark.only_on("sqlite")
+@pytest.mark.parametrize("variant", VARIANTS, ids=str)
+def test_each_field_is_printed_or_left_out_on_purpose(variant, rows):
+    check(variant, rows)
+
+
+@pytest.mark.django_db
+@pytest.mark.parametrize(
+    ("day", "day_words", "figures"),
+    [
+        ("不明（令和6年度）", "不明", "延べ約120名分"),
+        ("令和6年4月～令和6年5月", "6年4月～", "件数不明"),
+        ("令和6年4月2日～令和6年5月1日", "～", "100名分以上"),
+        ("令和6年4月ごろ", "4月ごろ", "8世帯、11名分"),
+        ("令和6年度", "6年度", "発信履歴28件"),
+    ],
+)
+def test_each_shape_of_a_date_and_a_count_keeps_its_meaning(rows, day, day_words, figures):
+    incident = FreshRows(rows)["incident"].store_as(SYSTEM, action="load_demo", occurred_on=occurrence.parse(day))
+    count(incident, parse(figures), Counted.AFFECTED, SYSTEM, "load_demo")
+    missing = []
+    for variant in FROM_FACTS:
+        paper = readable(variant.render(FreshRows(rows)))
+        expected = [day_words] if variant is LETTER else [day_words, *figures.split("、")]
+        missing += [f"{variant}: {words}" for words in expected if readable(words) not in paper]
+    assert missing == []

@@ -163,6 +163,9 @@ NAMERS: dict[str, Namer] = {
     "files.keptpaper.sheet": _by_value(lambda code: catalog.get(code).title),
     "files.storedfile.purpose": _by_value(lambda code: purposes.get(code).label),
     "incidents.dutyanswer.head": _by_value(lambda code: _ARTICLES[code]),
+    "incidents.incident.waived_updates": _by_value(
+        lambda waivers: "\n".join(row["reason"] for row in waivers.values())
+    ),
     "incidents.publicationpolicy.at_once_heads": _by_value(
         lambda codes: "、".join(_ARTICLES[code.strip()] for code in codes.split(","))
     ),

@@ -338,7 +338,17 @@ def publication_outdated(w):
     cases.edited(incident, "3名分", reason=REASON)
 
 
+@start(incidents.answered)
+def release_outdated(w):
+    cases.sent(w.incident, StatementKind.PRESS_RELEASE, DAY)
+    cases.edited(w.incident, "3名分")
+
+
 INCIDENTS = [
+    Case(
+        "incidents.UpdatesOwed", release_outdated, "office", press=["行わないことに決定"], typed={"audience": "press"}
+    ),
+    Case("incidents.NewFactsToReview", timeline_entered, "office"),
     Case("incidents.IncidentsToClose", ready_to_close, "office"),
     Case("incidents.DraftsLeft", closed_with_a_draft, "office"),
     Case("incidents.PublicationsToCorrect", publication_outdated, "office"),

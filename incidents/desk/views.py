@@ -5,7 +5,7 @@ from dataclasses import replace
 from typing import Any
 from uuid import UUID, uuid4
 
-from django.db.models import prefetch_related_objects
+from django.db.models import Exists, OuterRef, prefetch_related_objects
 from django.http import HttpResponse
 from django.urls import reverse
 from django.views.decorators.cache import cache_control
@@ -24,7 +24,7 @@ from incidents.cases.views.similar import similar_panel
 from incidents.desk.bends import BENDS
 from incidents.desk.paper_form import WritePaper
 from incidents.duties.steps import OPEN_ONLY
-from incidents.models import Statement, StatementStatus
+from incidents.models import Statement, StatementStatus, TimelineEvent
 from incidents.statements.checks import missing_parts, needs_wording
 from incidents.statements.paper_kind import STATEMENTS, stored_statement
 from incidents.statements.services import compose_statement
@@ -67,7 +67,9 @@ class IncidentDesk(Desk[Statement]):
     kind, parameter = STATEMENTS, "paper"
 
     def __init__(self, request: SignedInRequest, pk: int) -> None:
-        incident = rules.find(with_related(INCIDENTS), request.user, "view_incident", pk=pk)
+        unread = TimelineEvent.objects.in_use().filter(incident=OuterRef("pk"), is_unread=True)
+        incidents = with_related(INCIDENTS).annotate(has_new_facts=Exists(unread))
+        incident = rules.find(incidents, request.user, "view_incident", pk=pk)
         self.context = case_context(request, incident)
         super().__init__(request, self.context["incident"], self.context["may"])
         self.progress: Progress = self.context.get("progress")  # type: ignore[assignment]  # only on the first tab

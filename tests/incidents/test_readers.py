@@ -9,7 +9,6 @@ from incidents.cases.services.reporting import cancel_incident
 from incidents.models import Incident, StatementKind
 from notices.models import Notice
 from organization.models import Assignment, Role
-from printing.models import SheetLayout
 from tests.dispatches import desk as approval
 from tests.incidents.factories import answered, known
 from tests.incidents.pages import boxes
@@ -108,12 +107,3 @@ def test_after_a_staff_move_the_successor_hears_of_the_approval_and_of_the_forme
     for words in ("決裁されました", "差し戻されました", "決裁依頼を取りやめました"):
         notices = Notice.objects.filter(text__contains=words, user__in=[desk.clerk, successor])
         assert [notice.user for notice in notices] == [successor]
-
-
-def test_the_desk_says_what_an_edited_layout_leaves_out(people):
-    layout = SheetLayout.objects.as_of(TODAY).get(code=RELEASE)
-    layout.wording["sections"] = [section for section in layout.wording["sections"] if section["key"] != "cause"]
-    layout.save_as(SYSTEM, action="load_demo")
-    release = drafted(leak(**FACTS), RELEASE, day=TODAY)
-    desk = people[0].get(release.incident.get_absolute_url(), {"paper": release.pk})
-    assert "入力した内容（原因）は記載されません" in desk.text

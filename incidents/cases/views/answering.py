@@ -2,14 +2,14 @@
 
 from typing import Any
 
-from django.db.models import Exists, OuterRef, Prefetch, QuerySet
+from django.db.models import Prefetch, QuerySet
 from django.http import HttpRequest
 from django.shortcuts import get_object_or_404
 from django.urls import reverse
 from django.utils.functional import cached_property
 
 from incidents.cases.views.columns import OCCURRED
-from incidents.models import Counted, Incident, IncidentDepartment, Quantity, TimelineEvent
+from incidents.models import Counted, Incident, IncidentDepartment, Quantity
 from incidents.models.quantities import in_words
 from organization import rules
 from web.columns import Column, Kind
@@ -45,8 +45,7 @@ INCIDENTS = with_parts(Incident.objects.select_related("cause_code", "activity")
 
 def find_incident(request: HttpRequest, action: str, pk: int) -> Incident:
     """The case `pk`: Http404 out of sight, NotPermitted when `action` is not theirs on it."""
-    unread = TimelineEvent.objects.in_use().filter(incident=OuterRef("pk"), is_unread=True)
-    return rules.find(INCIDENTS.annotate(has_new_facts=Exists(unread)), request.user, action, pk=pk)
+    return rules.find(INCIDENTS, request.user, action, pk=pk)
 
 
 class IncidentFormView(ServiceFormView):

@@ -102,7 +102,7 @@ IN_LIST = Fields(
         INTERNAL: "receipt_year receipt_serial office_knew_on filed_on reported_on owes_publication owes_updates "
         "cause_code identifiability loss_record_kept activity personal_file outsourcing provision ended_on "
         "exemption_decided_on closed_under is_serious serious_reason serious_ground publication_ground cancel_reason "
-        "dismissed_knowing_on related_to hold_reason",
+        "dismissed_knowing_on related_to hold_reason contract_version",
     },
     steers={
         "it decides whether and in which state the incident is public": "status publication published_on "
@@ -126,7 +126,7 @@ IN_REPORT = IN_LETTER.but(
     "substitute_measure exempt_persons notice_exemption",
     says={"actor": "委託事業者", "published_on": "5月20日"},
     left_out={"it is for the persons and the press": "public_summary contact", JUDGED: "risks_property"},
-    steers={"either gives the name of the 委託先": "partner outsourcing"},
+    steers={"each gives the name of the 委託先": "partner outsourcing contract_version"},
 )
 QUANTITY = Fields(
     shown="value unit of_what is_gross certainty",

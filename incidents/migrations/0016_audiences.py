@@ -6,7 +6,7 @@ from django.db import migrations, models
 class Migration(migrations.Migration):
 
     dependencies = [
-        ('incidents', '0014_holds_and_links'),
+        ('incidents', '0015_company_periods'),
     ]
 
     operations = [

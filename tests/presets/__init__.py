@@ -1,0 +1,1 @@
+"""No form records an outside event or a verdict that nobody said."""

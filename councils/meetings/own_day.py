@@ -5,7 +5,7 @@ from contextlib import contextmanager
 from datetime import datetime, time
 
 from django.apps import apps
-from django.db.models import Min
+from django.db.models import Min, Model
 from django.utils import timezone
 
 from councils.models import AgendaItem, Amendment, Body, ComparedProvision, Meeting, MeetingPaper, MeetingStatus
@@ -50,6 +50,7 @@ def as_held(meeting: Meeting) -> Iterator[Meeting]:
     if moment is None:
         yield meeting
         return
-    sources = [*apps.get_app_config("records").get_models(), Department, Body, Amendment, ComparedProvision]
+    sources: list[type[Model]] = [Department, Body, Amendment, ComparedProvision]
+    sources += apps.get_app_config("records").get_models()
     with tables_at(moment, sources, subject=meeting):
         yield Meeting.objects.select_related("body", "term").get(pk=meeting.pk)

@@ -3,8 +3,9 @@
 import json
 import re
 from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass
 from datetime import date
-from typing import NamedTuple, cast
+from typing import cast
 from zlib import crc32
 
 from django import forms
@@ -28,7 +29,7 @@ from disclosures.letters.facts import senders_of
 from disclosures.letters.forms import LetterForm
 from disclosures.letters.gaps import IN_CASE
 from disclosures.letters.services import words_of
-from disclosures.models import DisclosureRequest, Letter, Method, Outcome, OutcomeKind
+from disclosures.models import DisclosureRequest, Document, Letter, Method, Outcome, OutcomeKind, Withholding
 from printing.prose.filling import TO_FILL
 from web.obstacles import Obstacle
 
@@ -82,7 +83,7 @@ class DecisionForm(NumberForm, DecideRequestForm):
         self.fields = {name: one for name, one in self.fields.items() if name not in unasked}
         unusual = (f"{'決定した日、' * asks_day}希望への対応、一部のみの決定など", _UNUSUAL)
         self.SECTIONS = (ABSENT_SECTION, unusual)  # type: ignore[assignment]
-        is_proposed = any(self.documents[str(part.document_id)].referral_id for part in self.parts)
+        is_proposed = any(self._document_of(part).referral_id for part in self.parts)
         if not is_proposed or (draft and draft.kind in WITHHOLDING) or under_revision(case):
             del self.fields["parts_verdict"]
         # Every letter offers the other methods, so only a day or electronic data is for the clerk to grant.
@@ -93,6 +94,9 @@ class DecisionForm(NumberForm, DecideRequestForm):
         if case.kind != RequestKind.DISCLOSURE:  # the department reads the decision, not the letter
             self.fields["reason"].required = True
             self.fields["reason"].help_text = "応じるときは、その内容も入力します。通知書に記載し、所管課に表示します。"
+
+    def _document_of(self, part: Withholding) -> Document:
+        return cast(dict[str, Document], self.documents)[str(part.document_id)]
 
     @property
     def suggested_kind(self) -> OutcomeKind | None:
@@ -113,7 +117,7 @@ class DecisionForm(NumberForm, DecideRequestForm):
         if "parts_verdict" not in self.fields:
             return lines
         for part in self.parts:
-            title = self.documents[str(part.document_id)].opened("title")
+            title = self._document_of(part).opened("title")
             article = part.ground.article if part.ground else ""
             lines.append(("不開示の意見", f"{title}の「{part.opened('part')}」　{article}\n{part.opened('reason')}"))
         return lines
@@ -175,7 +179,8 @@ def _cells(table: BoundField, rows: Sequence[Mapping[str, str]]) -> list[list[st
     return [["".join(row[column.name].splitlines()) for column in _columns(table)] for row in rows]
 
 
-class Row(NamedTuple):
+@dataclass(frozen=True)
+class Row:
     """One entry of the letter: what it says, where that came from, and the fields that change it."""
 
     label: str

@@ -46,7 +46,7 @@ from web.editing import FormStep
 from web.refusals import refusals_as_message
 from web.routes import Route
 from web.sheets import sheet_html
-from web.steps import Button, Step, awaited, current
+from web.steps import Button, Link, Step, awaited, current
 
 _DECIDING = (StepCode.DECIDE, StepCode.APPROVAL)
 _OPEN, _RECEIPTS = "open", ("file_appeal", "file_inaction_appeal")  # in the query, the URL of one of these routes
@@ -197,7 +197,7 @@ def _named_execution(steps: list[Step], url: str) -> list[Step] | None:
     """A released program posts an execution to the desk, whichever event the wait before it expects."""
     for step in steps:
         if step.code == StepCode.EXECUTE and step.wait and step.button:
-            for event in (step.button, *step.wait.events):
+            for event in (Link(step.button.label, step.button.url), *step.wait.events):
                 if event.url.partition("?")[0] == url and Route.of(url).name == "execute_disclosure":
                     return leading(steps, step, Button(event.label, url))
     return None

@@ -1,6 +1,6 @@
 """Finds what has taken the place of a superseded sheet, and what that sheet was filed against."""
 
-from typing import TypeVar
+from typing import TypeVar, cast
 
 from records.models import RecordVersion
 from registry.coming import timeline_of
@@ -19,7 +19,7 @@ def current_version(record: Sheet) -> Sheet:
 def filed_against(record: RecordVersion) -> RecordVersion | None:
     """Return the version that it changed. A superseded one has since been placed behind the earlier change."""
     if not (record.is_superseded and record.is_change):
-        return record.replaces
+        return cast(RecordVersion | None, record.replaces)
     accepted = record.history.filter(valid_from__isnull=False).earliest("history_id")
     before: RecordVersion = timeline_of(record).versions(record).get(pk=accepted.replaces_id)
     return before

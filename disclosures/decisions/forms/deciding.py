@@ -109,7 +109,7 @@ class DecideRequestForm(ScopeForm, ConditionalForm):
     conferred_on = day_box("移送の協議をした日", required=False)
     field_order = ("kind", "documents", "part", "leaves_rest", "phrase", "reason", "decided_on")
 
-    GROUPS = (
+    GROUPS: tuple[tuple[str, str, tuple[str, ...]], ...] = (
         ("titles", "開示しない文書", ("names_titles",)),
         ("wishes", "開示の実施", ("is_as_wished",)),
         ("transfer", "移送", ("transferred_to", "conferred_on")),

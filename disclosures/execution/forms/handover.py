@@ -1,12 +1,13 @@
 """The form of 開示の実施 asks what happened at the counter or the post office, and folds what is known."""
 
 from datetime import date
-from typing import Any, NamedTuple
+from typing import Any, NamedTuple, cast
 
 from django import forms
 from django.core import signing
 from django.core.exceptions import ValidationError
 from django.forms.boundfield import BoundField
+from django.http import QueryDict
 
 from common.explicit_answers import question, was_asked
 from common.wareki import format_date
@@ -185,7 +186,7 @@ class ExecuteDisclosureForm(DocumentsMixin, RedactionForm, CaseForm):
             raise ValidationError(str(refusal)) from refusal
         except FileRefused as refusal:
             raise ValidationError(str(refusal)) from refusal
-        self.data = self.data.copy()
+        self.data = cast(QueryDict, self.data).copy()
         self.data["examined"] = signing.dumps(copy.digest, salt=self._salt)
         self._tell_examined()
         return copy

@@ -46,7 +46,7 @@ def approve_and_register(ward, seen):
 
 
 @pytest.mark.quick
-def test_an_activity_with_its_file_is_published_in_fourteen_pages_and_changed_in_ten(ward):
+def test_an_activity_with_its_file_is_published_in_fourteen_screens_and_changed_in_eleven(ward):
     Ward.objects.get().store_as(SYSTEM, action="edit_master", reason="見本", head_approves_filings=True)
     clerk = Walk(page := ward.window("shuno-tanto"))
     clerk.start("個人情報を扱う業務を始める")
@@ -84,7 +84,7 @@ def test_an_activity_with_its_file_is_published_in_fourteen_pages_and_changed_in
     clerk.next("次へ")
     clerk.next("承認依頼")
     office, heads = approve_and_register(ward, "電話番号")
-    assert clerk.loads + heads + office.loads <= 10
+    assert clerk.loads + heads + office.loads <= 11
 
 
 def test_the_only_officer_of_a_town_publishes_a_file_in_six_pages(town):

@@ -84,7 +84,7 @@ def take_to_the_end(clerk, office, head, picture):
     office.next("「直ちに公表」に決定")
     fill(office, text_after=MEASURE, measures_due_on=format_date(today + timedelta(days=30)))
     approve_and_issue(office, head, "発表した")
-    fill(office, number="見本第3号", text_finder="メールの受信者", text_media="電子メール")
+    fill(office, number="見本第3号", text_finder="メールの受信者")
     approve_and_issue(office, head, "個人情報保護委員会に送信した")
     office.next("対応を終了")
     return clerk.loads + office.loads + head.loads

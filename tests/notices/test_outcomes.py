@@ -42,7 +42,7 @@ NOT_IN_THE_TABLE = {
         "return_survey settle_audit confirm_publication publish_minutes"
     ),
     "whoever asked does it": "close_inquiry close_spread close_survey confirm_import confirm_minutes_import",
-    "a resident asked, and gets a letter": "close_request decide_request settle_request_correction",
+    "a resident asked, and gets a letter": "close_request decide_request decide_stay settle_request_correction",
     "it is about no one 課": (
         "close_meeting close_safeguards plan_course plan_rotation publish_errata publish_yearly_table decide_disposal"
     ),

@@ -50,11 +50,12 @@ EXCEPTIONS = {
         receive_complaint answer_complaint register_assessed_work record_carried_over record_matter add_visit_finding
         record_attendance import_register record_death record_return reschedule_correction reschedule_hearing
         record_application record_payment record_request_return
-        record_own_wish""",
+        record_own_wish report_related_incident""",
     "it edits a draft, which approve_copy approves": "accept_marks edit_original_page",
     "its form carries the digest of the one file that was shown": "approve_copy confirm_findings",
     "its form carries the digest of the documents that were listed": "confirm_disposal",
-    "its form carries the fact that was shown": "dismiss_misfit",
+    "its form carries the fact that was shown": "dismiss_misfit review_knowing_day review_new_facts",
+    "its form carries the lock of the incident whose facts were compared": "waive_update",
     "its URL names one stored file, whose content never changes": "clear_file",
     "it reads an uploaded file, which never changes": "check_import confirm_import confirm_minutes_import",
     "it publishes issued reports, which never change": "publish_reports",

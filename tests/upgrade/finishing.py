@@ -161,7 +161,16 @@ def label_of(field):
     return "".join(words(one) for one in field.xpath("//label[@for=$id]", id=field.get("id", "")))
 
 
+def by_the_criteria(field):
+    """Return the way of publication that the question's help proposes."""
+    proposed = field.xpath("string(//*[@id='id_publication_helptext'])")
+    ways = field.xpath("//input[@name='publication']")
+    return next((way for way in ways if f"「{label_of(way)}」" in proposed), ways[0]).get("value")
+
+
 def answer(field):
+    if field.name == "publication":
+        return by_the_criteria(field)
     if field.tag == "select":
         return next(filter(None, field.value_options))
     if field.get("type") in ("radio", "checkbox"):
@@ -178,7 +187,9 @@ def values_of(form, button):
     for field in reversed(form.xpath(".//*[self::input or self::select or self::textarea][@name][not(@disabled)]")):
         is_empty = not "".join(values.get(field.name, [])).strip()
         is_refused = field.xpath("ancestor-or-self::*[@aria-invalid='true']")
-        if is_refused or (is_empty and re.search("必須$|業務またはファイル", label_of(field))):
+        is_question = field.get("type") == "radio" and field.name in ("sending", "publication")
+        is_required = is_question or field.name == "means" or re.search("必須$|業務またはファイル", label_of(field))
+        if is_refused or (is_empty and is_required):
             values[field.name] = [answer(field)]
     return values | ({button.get("name"): button.get("value", "")} if button.get("name") else {})
 

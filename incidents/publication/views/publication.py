@@ -74,6 +74,7 @@ class DecidePublicationView(IncidentFormView):
     form_takes = {"incident": "object"}
     service = services.decide_publication
     template_name = "incidents/decide_publication.html"
+    error_fields = {services.GroundRequired: "publication_ground"}
 
     @property
     def title(self) -> str:

@@ -242,6 +242,7 @@ def test_a_number_in_use_is_questioned_but_not_of_a_released_post(desk):
     second, clerk = edited(drafted(decided().case), number="６総第 1号"), browser(desk.clerk)
     url = page("issue_letter", second)
     form = {name: value for name, value in boxes(clerk, url).items() if name != "number_checked"}
+    form |= {"sending": "now", "means": "letter"}
     form["sent_on"] = day = second.paper_day + timedelta(1)
     assert "同じ番号でよい" in clerk.post(url, form).text
     with rolled_back():

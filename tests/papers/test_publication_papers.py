@@ -129,7 +129,8 @@ ASSESSMENT = {
     ),
     "sheet": Fields(
         says={"level": "全項目評価書"},
-        left_out={IN_THE_SHEET: "dated_on note", "the name of the upload is not public": "file"},
+        left_out={IN_THE_SHEET: "note", "the name of the upload is not public": "file"},
+        steers={"it orders the files": "dated_on"},
     ),
 }
 HEARING = ASSESSMENT | {

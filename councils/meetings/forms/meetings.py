@@ -315,7 +315,9 @@ class ExceptionForm(WardForm):
     attendance = forms.ModelChoiceField(
         label="委員", queryset=Attendance.objects.none(), empty_label="選択してください"
     )
-    came = forms.ChoiceField(label="出欠", choices=[("no", "欠席"), ("yes", "出席（遅参・早退を含む）")])
+    came = forms.ChoiceField(
+        label="出欠", choices=[("", "選択してください"), ("no", "欠席"), ("yes", "出席（遅参・早退を含む）")]
+    )
     when = forms.CharField(
         label="在席時間", required=False, max_length=100, help_text="例：10:20から、10:00から10:40まで"
     )

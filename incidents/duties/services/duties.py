@@ -146,6 +146,8 @@ def exempt_notice(
     incident = locked(incident, actor, "exempt_notice")
     incident.check_lock(lock)
     notice, persons = duties_of(incident, on).notice, persons if exemption else None
+    if not (exemption or incident.notice_exemption):
+        return incident  # nothing was decided, so no day of a decision is recorded
     if exemption and not notice.articles:
         raise NoticeNotOwed
     if why := notice.groups.why_not(EXCUSED, persons):

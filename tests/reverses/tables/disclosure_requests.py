@@ -414,7 +414,6 @@ PAIRS = [
         stay_asked,
         lambda w: hearing.decide_stay(w.appeal, is_granted=False, happened_on=DAY, note=REASON, on=DAY, actor=w.office),
         remove_event,
-        stays_again={"AppealEvent * kind=stay_refused * note=*": ENCRYPTED_ANEW},
     ),
     Pair(
         "begin_public_notice",
@@ -423,7 +422,6 @@ PAIRS = [
             w.appeal.parties.get(), happened_on=DAY, note=REASON, on=DAY, actor=w.office
         ),
         remove_event,
-        stays_again={"AppealEvent * kind=posted * note=*": ENCRYPTED_ANEW},
     ),
     Pair("stay_disclosure", contested, stay, remove_event),
     Pair(

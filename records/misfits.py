@@ -49,7 +49,8 @@ class RecordRule(Rule):
 
     def read(self, rows: QuerySet) -> QuerySet:
         changes = self.model.objects.filter(under_way(), Q((self.kind.identity, OuterRef(self.kind.identity))))
-        return super().read(rows).annotate(is_being_changed=Exists(changes))
+        submitted = changes.filter(status__in=[Status.SUBMITTED, *WAITING])
+        return super().read(rows).annotate(is_being_changed=Exists(changes), has_submitted_change=Exists(submitted))
 
     def title_of(self, row: Any) -> str:
         return f"{self.noun}：{row.shown_title}"
@@ -69,6 +70,7 @@ class RecordRule(Rule):
         if row.is_being_changed:
             misfit.words += "変更または終了の案件が手続中です。"
             misfit.waits_for = "" if self.is_deadline else CHANGE
+            misfit.is_submitted = self.is_deadline and row.has_submitted_change
         else:
             change = remedy("変更の案件を作成", "revise_record", row, self.kind)
             query = f"?ends_on={ends_on}" if ends_on else ""
@@ -255,7 +257,10 @@ class PendingRenewals(RecordRule):
             words = f"契約期間が{format_date(last)}に満了{'しました' if is_over else 'します'}。"
             misfit = Misfit(self, row, words, [last, is_over], last + timedelta(days=1))
             if misfit.row.is_being_changed:
-                misfit.words += "変更または終了の案件が手続中です。未提出の場合は、提出してください。"
+                misfit.words += "変更または終了の案件が手続中です。"
+                misfit.is_submitted = misfit.row.has_submitted_change
+                if not misfit.is_submitted:
+                    misfit.words += "未提出の場合は、提出してください。"
                 yield misfit
             elif is_over:
                 misfit.words += "年度更新が課長の承認待ちです。"

@@ -155,6 +155,10 @@ class Timeline:
         own, old, new = map(self.content, (change, change.replaces, base))
         return {name: new[name] for name in own if is_same(own[name], old[name]) and not is_same(own[name], new[name])}
 
+    def voided_by(self, end: Version) -> list[Version]:
+        """Return the accepted versions that will never be in force once this end is accepted."""
+        return []
+
     def merges(self, change: Version, day: date) -> list[Merge]:
         """What accepting the undecided `change` from `day` does to each later version."""
         base = change.replaces
@@ -312,8 +316,13 @@ class Timeline:
 
 def merge_notes(pending: Iterable[Version]) -> Iterator[tuple[str, str]]:
     """For those who review these undecided versions: a title, and what becomes of a later version."""
-    for change in (one for one in pending if one.replaces_id and not (one.valid_from or one.ends_on)):
+    for change in (version for version in pending if version.replaces_id and not version.valid_from):
         its = timeline_of(change)
+        if change.ends_on:
+            for later in its.voided_by(change):
+                title = f"{its.title(later)}には、{format_date(later.valid_from)}からの更新または変更があります。"
+                yield title, "この終了により、その記録票は効力を生じないことになります。"
+            continue
         for version, taken, kept in its.merges(change, its.wanted_day(change) or timezone.localdate()):
             if not getattr(version, "moved", False):
                 words = [

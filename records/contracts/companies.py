@@ -10,13 +10,14 @@ from dataclasses import dataclass
 from datetime import date
 from difflib import SequenceMatcher
 from functools import cached_property
+from itertools import pairwise
 
 from django.db.models import Exists, OuterRef
 from django.utils import timezone
 
 from common.wareki import format_date
 from records.contracts.partner_names import PartnerBook, bare_name, partner_key
-from records.models import OutsourcingVersion
+from records.models import OutsourcingVersion, RecordVersion
 from records.sheets.kinds import OUTSOURCING
 
 QUESTION = "company"  # in fixtures/interview.toml
@@ -120,6 +121,39 @@ def is_said_to_be_same(version: OutsourcingVersion) -> bool:
 def is_respelling(name: str, corrected: str) -> bool:
     """Tell a correction that mends a slip from one that names somebody else."""
     return SequenceMatcher(None, bare_name(name), bare_name(corrected)).ratio() >= _SIMILARITY
+
+
+def respelling_note(stored: RecordVersion, corrected: RecordVersion) -> str:
+    """Say so where only the likeness of two names makes a correction keep the company."""
+    if not (isinstance(stored, OutsourcingVersion) and isinstance(corrected, OutsourcingVersion)):
+        return ""
+    old_name = stored.partner_name
+    new_name = corrected.partner_name
+    if partner_key(old_name) == partner_key(new_name) or not is_respelling(old_name, new_name):
+        return ""
+    return (
+        f"「{new_name}」は、「{old_name}」の表記の訂正として扱い、再委託、監督、事故の記録を引き継ぎます。"
+        "別の委託先に替わる場合は、名称を元に戻し、変更の案件を作成してください。"
+    )
+
+
+def last_of_company(record: OutsourcingVersion) -> OutsourcingVersion:
+    """Return the version with which the company of `record` leaves the contract, or still has it."""
+    if record.valid_to is None:
+        return record
+    if period := period_with(periods_of(record.outsourcing_id), record.pk):
+        return period.latest
+    versions = OutsourcingVersion.objects.filter(outsourcing=record.outsourcing_id, is_superseded=False)
+    return versions.exclude(valid_from=None).order_by("valid_from").last() or record
+
+
+def last_of_former_company(record: OutsourcingVersion) -> OutsourcingVersion | None:
+    """Return the last version of the company from which `record` takes the contract over."""
+    replaced = record.replaces
+    if replaced is None or (replaced.partner_name == record.partner_name and not replaced.is_superseded):
+        return None
+    periods = pairwise(periods_of(record.outsourcing_id))
+    return next((former.latest for former, period in periods if period.versions[0] == record), None)
 
 
 def has_other_names() -> Exists:

@@ -127,6 +127,7 @@ class LapsedContracts(RecordRule):
     label = "継続が未確認"
     audited_in = "outsourcings"
     is_supervision = True
+    has_other_task = True
 
     def rows(self, day: date) -> QuerySet:
         settled = Dismissal.objects.filter(rule=MissingCertificates.code, case=OuterRef("pk"), is_undone=False)

@@ -13,7 +13,7 @@ from common.templatetags.wording import wareki_dense
 from organization import rules
 from organization.models import User
 from records.contracts.companies import CompanyPeriod, company_periods, period_of_fact, period_with
-from records.contracts.inspections import of_current_companies
+from records.contracts.inspections import INSPECTION, of_current_companies
 from records.contracts.services.supervision import SUPERVISED, is_supervised, last_decision
 from records.models import SUPERVISION_KINDS, RecordVersion, SupervisionEntry
 from records.models.supervision import REVIEW
@@ -30,9 +30,17 @@ class EarlierPart:
     entries: list[SupervisionEntry]
 
     @property
+    def imported_visit(self) -> date | None:
+        """Return the day of the former register's last inspection, unless an entry repeats it."""
+        day: date | None = getattr(self.record.replaces, "last_inspected_on", None)
+        return None if any(entry.kind == INSPECTION and entry.on == day for entry in self.entries) else day
+
+    @property
     def counts(self) -> list[tuple[str, int]]:
         """How many entries of each kind, also those without any."""
         codes = [entry.kind for entry in self.entries]
+        if self.imported_visit and self.imported_visit >= (self.since or date.min):
+            codes.append(INSPECTION)
         return [(kind.label, codes.count(kind.code)) for kind in SUPERVISION_KINDS.values()]
 
     @property

@@ -87,6 +87,7 @@ def _running_out(day: date) -> QuerySet[OutsourcingVersion]:
         Q(valid_to=None) | lasted,
         ~Exists(answers.filter(answer=EndingAnswer.ENDS)),
         valid_from__isnull=False,
+        is_superseded=False,
     ).exclude(contract_renewal=Renewal.NONE)
 
 
@@ -156,6 +157,23 @@ def marked_lines(batch: RenewalBatch) -> list[RenewalLine]:
         "proposal", "record__proposal__department__parent", "record__transferred_to__parent"
     )
     return list(lines.order_by("last_day", "record__activity_number", "record"))
+
+
+def later_outcomes(lines: Collection[RenewalLine]) -> dict[int, str]:
+    """Return, by line, why the sheet that its approval made will never be in force."""
+    filed = {(line.proposal_id, line.record.outsourcing_id): line.pk for line in lines if line.proposal_id}
+    in_its_place = OutsourcingVersion.objects.filter(
+        outsourcing=OuterRef("outsourcing"), valid_from=OuterRef("valid_from"), is_superseded=False
+    )
+    sheets = OutsourcingVersion.objects.filter(
+        Q(is_called_off=True) | Q(~Exists(in_its_place), is_superseded=True),
+        proposal__in={proposal for proposal, _ in filed},
+    )
+    return {
+        filed[proposal, contract]: "取りやめ" if is_called_off else "効力発生前に終了"
+        for proposal, contract, is_called_off in sheets.values_list("proposal", "outsourcing", "is_called_off")
+        if (proposal, contract) in filed
+    }
 
 
 def note_exclusions(lines: Iterable[RenewalLine], department: Department, day: date) -> None:

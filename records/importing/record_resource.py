@@ -19,7 +19,7 @@ from exchange.questions import Question
 from exchange.resources import OWN_NUMBERS, RegisterResource, Step, no_step
 from exchange.versioned import ID, id_text, is_number
 from history.writing import Actor
-from records.contracts.companies import is_respelling, is_same_company
+from records.contracts.companies import is_respelling, is_same_company, respelling_note
 from records.contracts.company_values import shared_values
 from records.contracts.partner_names import PartnerBook, bare_name, partner_key
 from records.importing.businesses import BusinessBook
@@ -346,6 +346,8 @@ class RecordResource(RegisterResource):
         if "partner_name" in draft.values and (draft.is_new or "partner_name" in self._changed(draft)):
             found += [Remark(self._label("partner_name"), words) for words in self._of_the_partner(record)]
         if not draft.is_new:
+            if note := respelling_note(draft.standing, record):
+                found.append(Remark(self._label("partner_name"), note, is_guess=True))
             return found
         business = draft.values["business"]
         if not self.businesses.has_run(record.proposal.department_id, business):

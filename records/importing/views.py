@@ -58,6 +58,7 @@ class CompleteRecordView(RecordFormView):
     heading = "移行した記録票の追加入力"
     explanation = (
         "移行の際に空欄だった項目です。分かる項目から保存できます。"
+        "そのまま更新した記録票があれば、契約の番号と日付を除き、その空欄にも入ります。"
         "保存した項目を改める場合は、正誤または変更の案件によります。"
     )
     success_message = "記録票に追加入力しました。"

@@ -50,8 +50,17 @@ class Card:
         return current_version(self.record)
 
     @property
+    def cancellation(self) -> str:
+        """Return why the accepted sheet will never be in force, if that is so."""
+        if self.record.is_called_off:
+            return "取りやめ"
+        return "効力発生前に終了" if self.current.is_superseded else ""
+
+    @property
     def lacks_number(self) -> bool:
         """Whether a 業務登録番号 is still to be given before the sheet takes effect."""
+        if self.cancellation:
+            return False
         return not (self.record.activity_number or self.in_force or self.record.is_end or self.record.is_migrated)
 
 

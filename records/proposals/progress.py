@@ -1,7 +1,7 @@
 """The steps of a proposal (手順), from the permission table and the predicates of its services."""
 
 from collections.abc import Iterator, Sequence
-from datetime import timedelta
+from datetime import date, timedelta
 from typing import Any
 
 from django.urls import reverse
@@ -12,6 +12,8 @@ from common.wareki import format_date
 from organization import modules, rules
 from organization.models import User
 from organization.paper_approvals import SKIPPED
+from records.contracts import yearly_contracts
+from records.contracts.companies import last_of_company, last_of_former_company
 from records.contracts.services import contracts
 from records.models import CommentState, Confirmation, OutsourcingVersion, Paper, Proposal, RecordVersion, ReviewComment
 from records.proposals.presenting import Card
@@ -338,22 +340,36 @@ class Progress:
             about = f"{sheet_name(record)}：" if len(records) > 1 else ""
             url = reverse("record_contract", args=[kind_of(record), record.pk])
             may = "record_contract" in self.actions
-            is_signed = bool(record.contract_number or record.clauses_signed_on)
+            is_signed = bool(record.clauses_signed_on)
+            note = "契約の締結後に、契約番号や特記事項の締結日を登録します。"
+            if record.contract_number and not is_signed:
+                note = "特記事項の締結日が未登録です。"
             may_add = may and contracts.open_fields(record, contracts.SIGNING)
             yield Step(
                 "契約内容の登録",
                 done=is_signed,
                 optional=True,
-                note=f"{about}契約の締結後に、契約番号や特記事項の締結日を登録します。",
+                note=f"{about}{note}",
                 button=Button("契約内容を登録", url) if may_add else None,
             )
-            is_open = may and not record.return_certificate_on
-            is_near = record.valid_to is not None and record.valid_to - _RETURN_NOTICE <= timezone.localdate()
-            yield Step(
-                "返還・廃棄の確認",
-                done=bool(record.return_certificate_on),
-                optional=True,
-                note=f"{about}委託の終了時に、証明書の日付を登録します。",
-                links=[Link("証明書を登録", f"{url}?stage=end")] if is_open and not is_near else (),
-                button=Button("証明書を登録", f"{url}?stage=end") if is_open and is_near else None,
-            )
+            if former := last_of_former_company(record):
+                yield self._certificate(former, "返還・廃棄の確認（前の委託先）", about)
+            yield self._certificate(record, "返還・廃棄の確認", about)
+
+    def _certificate(self, record: OutsourcingVersion, title: str, about: str) -> Step:
+        today = timezone.localdate()
+        note = f"{about}「{record.partner_name}」への委託の終了時に、証明書の日付を登録します。"
+        if record.return_certificate_on:
+            return Step(title, done=True, optional=True, note=note)
+        until = record.valid_to or date.max
+        is_near = until - _RETURN_NOTICE <= today
+        if is_near and last_of_company(record) != record:
+            return Step(title, unneeded=True, note=f"{about}同じ委託先への委託が、後の記録票に続いています。")
+        if until <= today and yearly_contracts.undecided([record], today):
+            return Step(title, optional=True, note=f"{about}先に、年度更新で、満了後も続いているかどうかを確定します。")
+        if "record_contract" not in self.actions:
+            return Step(title, optional=True, note=note)
+        url = reverse("record_contract", args=[kind_of(record), record.pk], query={"stage": "end"})
+        if is_near:
+            return Step(title, optional=True, note=note, button=Button("証明書を登録", url))
+        return Step(title, optional=True, note=note, links=[Link("証明書を登録", url)])

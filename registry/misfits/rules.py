@@ -49,6 +49,7 @@ class Misfit:
     for_office    whether it is a task of the office too, beside the row's departments
     waits_for     who must act next, where the row's departments cannot: the OFFICE, or the steps of a CHANGE under way
     is_blocking   whether it bars a step of its case, which no dismissal would lift
+    is_submitted  the filing that settles it is with the office, which therefore has nobody to remind
     cause         the misfits that share it are one row of the home
     """
 
@@ -64,6 +65,7 @@ class Misfit:
     is_blocking: bool = False
     dismissal: Dismissal | None = None
     cause: Cause | None = None
+    is_submitted: bool = False
 
     @property
     def title(self) -> str:
@@ -110,6 +112,7 @@ class Rule:
     audited_in: str  # the `audits.models.Register` whose item shows it
     is_supervision = False  # only an audit item worded under the Act asks for it
     is_deadline = False  # it had to be settled before `since`, so its task is overdue from then
+    has_other_task = False  # the home of the row's department asks for the same already
     is_sifted = False  # most of its `rows` may fit, so the homes read only those that `sift` gives
     case_field = "pk"  # the foreign key to what has the page, where the row is a version of that
     related: Sequence[str] = ()  # for `select_related`

@@ -45,7 +45,9 @@ class Misfits(TaskSource):
             if one.dismissal is None:
                 is_own = any(department.pk in own for department in one.departments)
                 is_own |= is_office and (one.for_office or not one.departments)
-                together[is_own, _line_key(one)].append(one)
+                is_repeated = one.rule.has_other_task if is_own else one.is_submitted
+                if not is_repeated:
+                    together[is_own, _line_key(one)].append(one)
         for (mine, key), its in list(together.items()):
             if key and len(urls := {one.url for one in its}) == 1 and key not in urls:  # the only row of its cause
                 together[mine, its[0].url] += together.pop((mine, key))

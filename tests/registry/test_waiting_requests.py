@@ -26,6 +26,7 @@ from registry.coming import TIMELINES, timeline_of
 from registry.forms import FilingRegistrationForm
 from registry.plans import services as plans
 from registry.procedure import corrections, filings
+from registry.scans import attach_activity_scan
 from registry.transfers.services import transfer_activity
 from reports.holdings import holdings
 from tests.file_register import factories as files
@@ -298,3 +299,13 @@ def test_a_step_ends_alike_when_accepted_a_day_early_on_its_day_and_two_days_lat
                     assert case.purposes() == expected
                     outcomes.append(outcome(users, afterwards))
                     assert outcomes[-1] == outcomes[0]
+
+
+@pytest.mark.parametrize("code", ["activity"])
+def test_a_superseded_version_takes_no_scan(ward, new_entry):
+    case = new_entry()
+    case.plan_change()
+    superseded = case.last
+    case.file_change()()
+    with pytest.raises(DomainError, match="置き換えられました"):
+        attach_activity_scan(superseded, name="写し.pdf", content=b"", actor=ward.office)

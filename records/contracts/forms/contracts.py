@@ -4,10 +4,22 @@ from collections.abc import Iterable
 from typing import Any
 
 from django import forms
+from django.utils import timezone
 
+from common.explicit_answers import ask
+from records.contracts.companies import last_of_company
 from records.models import OutsourcingVersion
 from records.sheets.forms.outsourcing import OutsourcingForm
 from web.forms import StepForm
+
+
+def _early_return_field(record: OutsourcingVersion) -> forms.BooleanField:
+    return forms.BooleanField(
+        label="委託の終了前に、この委託先から証明書を受領した",
+        required=False,
+        help_text=f"「{record.partner_name}」への委託は、終了していません。前の委託先の証明書は、その記録票で登録します。",
+        error_messages={"required": "委託は終了していません。この委託先の証明書であれば、チェックを付けてください。"},
+    )
 
 
 class ContractForm(StepForm):
@@ -22,8 +34,12 @@ class ContractForm(StepForm):
         self.fields |= {name: asked[name] for name in names}
         if "return_certificate_on" in self.fields:
             self.fields["return_certificate_on"].required = True
+            last_day = last_of_company(record).last_day
+            if last_day is None or last_day > timezone.localdate():
+                self.fields["is_early"] = ask(_early_return_field(record))
 
     def arguments(self) -> dict[str, Any]:
         """The service's arguments."""
         values = dict(self.cleaned_data)
+        values.pop("is_early", None)
         return {"lock": values.pop("lock"), "values": values}

@@ -14,6 +14,7 @@ from common.expressions import CountOf
 from history import changes
 from organization import rules
 from records.contracts.forms.partners import PartnerForm
+from records.contracts.past_contracts import past_contracts
 from records.contracts.services import partners, successions
 from records.models import Partner
 from records.proposals.presenting import records_of_partner, row_tables
@@ -66,6 +67,7 @@ def view_partner(request: HttpRequest, pk: int) -> HttpResponse:
         "is_renamed": bool(successions.name_before(partner)),
         "row_tables": row_tables(partner),
         "records": records_of_partner(partner, request.user, timezone.localdate()),
+        "past_contracts": past_contracts(partner, request.user, timezone.localdate()),
         "entries": changes.entries([partner]),
     }
     return render(request, "records/partner.html", context)

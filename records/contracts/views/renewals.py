@@ -122,11 +122,12 @@ def view_renewalbatch(request: HttpRequest, pk: int) -> HttpResponse:
         yearly_contracts.note_exclusions(lines, heir_for(user, batch.department, today), today)
     coming = yearly_contracts.changes_of(lines, today) if batch.status in OPEN else {}
     starts = [line.starts_on for line in lines if line.choice == "renew" and not line.exclusion and line.starts_on]
+    outcomes = yearly_contracts.later_outcomes(lines)
     context = {
         "batch": batch,
         "lines": lines,
-        "rows": [(line, coming.get(line.record_id)) for line in lines],
-        "summary": renewals.summary(lines),
+        "rows": [(line, coming.get(line.record_id), outcomes.get(line.pk)) for line in lines],
+        "summary": renewals.summary(lines) + (f"（全体のうち{len(outcomes)}件は効力なし）" if outcomes else ""),
         "version": yearly_contracts.version_of(batch, lines, coming),
         "is_late": any(day < (batch.approved_on or today) for day in starts),
         "may": rules.allowed(user, _STEPS, batch),

@@ -75,7 +75,7 @@ class SupervisionView(ListView):
         return {
             "record": self.record,
             "kind": self.kwargs["kind"],
-            "since": services.last_decision(self.record),
+            "since": services.decided_on(self.record) if self.record.valid_from else None,
             "struck": self.entries.filter(is_struck=True),
             "other_companies": [period for period in self.periods if period is not self.period],
             "inspections": self._inspections(),

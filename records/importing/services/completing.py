@@ -1,6 +1,6 @@
 """Completion (追加入力): a department fills in what a migrated record came without."""
 
-from collections.abc import Mapping
+from collections.abc import Collection, Mapping
 from datetime import date
 from functools import reduce
 from operator import or_
@@ -11,17 +11,20 @@ from django.db import transaction
 from django.db.models import Exists, JSONField, OuterRef, Q, QuerySet
 from django.utils import timezone
 
+from history import side_effects
 from history.errors import DomainError
 from history.writing import Actor
 from organization import rules
 from records.importing.services.migrating import faults_of
-from records.models import Proposal, RecordVersion
+from records.models import OutsourcingVersion, Proposal, RecordVersion, RenewalLine
+from records.models.renewals import RenewalChoice
 from records.proposals.services.locks import locked_record
-from records.register.services.errata import carry_into_change, columns_of
-from records.sheets.kinds import KINDS, RecordKind, kind_of
+from records.register.services.errata import CARRY, carry_into_change, columns_of
+from records.sheets.kinds import KINDS, OUTSOURCING, RecordKind, kind_of
 from records.sheets.kinds.base import is_empty
 from records.sheets.regimes import derive_criterion
 from records.states import Status
+from registry.coming import timeline_of
 
 ACTION = "complete_record"
 # These say which record it is and when it is in force: filling one in would be a change or an end.
@@ -31,6 +34,7 @@ _FIXED = frozenset(
         "continues_from", "continuing_clause", "linked_until", "changed_on", "applied_on",
     }
 )  # fmt: skip
+_OF_ONE_CONTRACT = {"contract_number", "contract_from", "contract_to", "clauses_signed_on", "return_certificate_on"}
 COUNCIL_FIELDS = ("council_date", "consultation_number")
 
 
@@ -72,9 +76,11 @@ def _incomplete(kind: RecordKind, today: date) -> QuerySet:
     empty = (
         Q((field.name, None if field.is_relation else [] if isinstance(field, JSONField) else "")) for field in fields
     )
-    return (
-        kind.model.objects.filter(reduce(or_, empty), valid_from__isnull=False).exclude(valid_to__lte=today).order_by()
-    )
+    lacking = kind.model.objects.filter(reduce(or_, empty), valid_from__isnull=False, is_superseded=False).order_by()
+    lasting = lacking.exclude(valid_to__lte=today)
+    if kind is OUTSOURCING:  # a renewal repeats the blanks
+        return lacking.filter(Exists(lasting.filter(outsourcing=OuterRef("outsourcing"))))
+    return lasting
 
 
 def records_by_proposal(proposals: list[Proposal]) -> list[RecordVersion]:
@@ -112,4 +118,25 @@ def complete_record(record: RecordVersion, *, values: Mapping[str, Any], lock: i
     record.save_as(actor, action=ACTION)
     copied = [name for name in filled if name in before]
     carry_into_change(record, copied, before, actor=actor, reason=rules.RULES[ACTION].label)
+    carry_into_renewals(record, copied, before, actor=actor, reason=rules.RULES[ACTION].label)
     return record
+
+
+def carry_into_renewals(
+    record: RecordVersion, names: Collection[str], before: Mapping[str, object], *, actor: Actor, reason: str
+) -> None:
+    """Repeat a completion, or its undo, on the unchanged renewals that follow a migrated sheet."""
+    if not isinstance(record, OutsourcingVersion) or record.valid_to is None:
+        return
+    lines = RenewalLine.objects.filter(record__outsourcing=record.outsourcing_id, choice=RenewalChoice.RENEW)
+    renewals = set(lines.values_list("proposal", flat=True))
+    later = timeline_of(record).versions(record).filter(valid_from__gt=record.valid_from, is_superseded=False)
+    for sheet in later.select_for_update(of=("self",)).order_by("valid_from"):
+        columns = columns_of(sheet)
+        names = [name for name in names if name not in _OF_ONE_CONTRACT and columns[name] == before[name]]
+        if sheet.proposal_id not in renewals or not names:
+            return
+        values = {name: getattr(record, name) for name in names}
+        sheet.store_as(actor, action=CARRY, reason=reason, lock=sheet.lock + 1, **values)
+        side_effects.report(f"案件「{sheet.proposal}」で更新した記録票")
+        carry_into_change(sheet, names, columns, actor=actor, reason=reason)

@@ -11,7 +11,7 @@ from common.municipality import localize
 from history.errors import DomainError
 from history.writing import Actor
 from records.contracts.services.supervision import entries_of
-from records.importing.services.completing import COUNCIL_FIELDS
+from records.importing.services.completing import COUNCIL_FIELDS, carry_into_renewals
 from records.importing.services.migrating import require_essentials
 from records.models import Confirmation, EndingAnswer, OutOfPurposeUseVersion, PeriodEnd
 from records.proposals.services.locks import locked_record
@@ -114,7 +114,10 @@ def _empty(record: Any, undo: str, names: Collection[str] | None, reason: str, a
     if kind.has_grounds:
         derive_criterion(record, kind.criterion_scope)
     record.store_as(actor, action=undo, reason=reason, lock=record.lock + 1)
-    carry_into_change(record, [name for name in chosen if name in before], before, actor=actor, reason=reason)
+    copied = [name for name in chosen if name in before]
+    carry_into_change(record, copied, before, actor=actor, reason=reason)
+    if undo == "undo_completion":
+        carry_into_renewals(record, copied, before, actor=actor, reason=reason)
     return record
 
 

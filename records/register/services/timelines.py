@@ -97,7 +97,24 @@ class Sheets(Timeline):
             Status.MIGRATED,
         )
         filed_on: date | None = change.proposal.form_date if is_filed else None
-        return filed_on or timezone.localdate()
+        day = filed_on or timezone.localdate()
+        if (is_filed or change.status == Status.AWAITING_HEAD) and self._overtakes_begun_plan(change, day):
+            handed_on = change.proposal.history.filter(action__in=["request_approval", "submit_proposal"])
+            if request := handed_on.order_by("history_id").last():  # a head's late approval does not outdate it
+                return min(day, timezone.localdate(request.history_date))
+        return day
+
+    def _overtakes_begun_plan(self, change: Version, day: date) -> bool:
+        replaced = change.replaces
+        if replaced is None or replaced.valid_from is None:
+            return False
+        first = change.ends_on or self.wanted_day(change) or date.max
+        return bool(first == replaced.valid_from <= day or first < (replaced.valid_to or date.max) <= day)
+
+    def voided_by(self, end: Version) -> list[Version]:
+        if end.has_effect or end.is_called_off or end.replaces.valid_to is None:
+            return []
+        return [later for later in self.line(end) if later.valid_from > end.ends_on]
 
     def similar(self, new: Sequence[Version]) -> Iterator[Version]:
         activities = [sheet.activity_id for sheet in new]
@@ -195,6 +212,11 @@ class Sheets(Timeline):
         if on is None and plan.is_start:
             if sheet.status in WAITING:
                 yield f"案件「{sheet.proposal}」は、他に記録票がなければ、取下げになります。"
+            if self.kind is OUTSOURCING and sheet.is_change:
+                yield (
+                    "取りやめだけでは、前の契約の終了は登録されません。"
+                    "委託をやめる場合は、受理の後に、年度更新で「終了」を選択するか、終了の案件を作成してください。"
+                )
             return
         if on is None and sheet.status in WAITING:
             yield f"終了の案件「{sheet.proposal}」は、審議会の前です。不要であれば、案件を取り下げてください。"

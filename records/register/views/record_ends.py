@@ -10,6 +10,7 @@ from organization import rules
 from records.proposals.views.base import CommentedFormView, RecordFormView, records_of
 from records.register.forms.record_ends import EditEndForm, EndActivityRecordsForm, EndRecordForm
 from records.register.services import record_ends
+from registry.coming import timeline_of
 from registry.models import UNDECIDED, ActivityVersion
 from web.editing import ServiceFormView
 from web.filters import DayParameter
@@ -26,9 +27,13 @@ class EndRecordView(RecordFormView):
     success_message = FILED
     opens_result = True
 
+    @property
+    def entry_title(self) -> str:
+        return timeline_of(self.object).title(self.object)
+
     def get_initial(self) -> dict[str, Any]:
         ends_on = DayParameter("ends_on").clean(self.request.GET.get("ends_on", ""), self)
-        return {"title": f"{self.object}の終了（{self.kwargs['kind'].short}）"[:200], "ends_on": ends_on}
+        return {"title": f"{self.object.shown_title}の終了（{self.kwargs['kind'].short}）"[:200], "ends_on": ends_on}
 
 
 class EndActivityRecordsView(ServiceFormView):

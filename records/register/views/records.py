@@ -1,10 +1,12 @@
 """記録票のページ: one record with its sheet, its history, and its PDF."""
 
+from collections.abc import Sequence
 from copy import copy
 from datetime import date
 from functools import partial
 from typing import Any, cast
 
+from django.contrib import messages
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import render
 from django.urls import reverse
@@ -17,6 +19,7 @@ from history.errors import StaleEdit
 from organization import rules
 from printing import output, sheets
 from printing.answering import answer_pdf
+from records.contracts.companies import respelling_note
 from records.contracts.services import contracts
 from records.contracts.services.supervision import is_supervised
 from records.importing.services.completing import missing_labels
@@ -67,6 +70,9 @@ def view_record(request: HttpRequest, kind: RecordKind, pk: int) -> HttpResponse
     has_begun = record.valid_from is not None and record.valid_from <= today
     may_refresh = changed and not has_begun and rules.may_on(request.user, "refresh_record", record)
     may_correct = record.valid_from is not None and "correct_record" in allowed
+    missing, to_complete = _blanks(record, cast(list[RecordVersion], history.versions))
+    if to_complete and to_complete != record and rules.may_on(request.user, "complete_record", to_complete):
+        allowed = allowed | {"complete_record"}
     context = {
         "record": record,
         "kind": kind,
@@ -92,8 +98,9 @@ def view_record(request: HttpRequest, kind: RecordKind, pk: int) -> HttpResponse
         "corrections": [("正誤を登録", reverse("correct_record", args=[kind, record.pk]))] if may_correct else [],
         "contract_fields": _contract_fields(record) if "record_contract" in allowed else {},
         "may_confirm": not record.is_end and "confirm_data_categories" in allowed,
-        "may_complete": "complete_record" in allowed,
-        "missing": missing_labels(record) if record.is_migrated else [],
+        "may_complete": to_complete is not None and "complete_record" in allowed,
+        "missing": missing,
+        "to_complete": to_complete,
         "may_supervise": record.valid_from is not None and is_supervised(record) and "supervision" in allowed,
         "trail": (record._meta.label_lower, record.pk),
         "may_open_proposal": any(one.may_open_proposal for one in history.versions if one == record),
@@ -101,11 +108,31 @@ def view_record(request: HttpRequest, kind: RecordKind, pk: int) -> HttpResponse
     return render(request, "records/record.html", context)
 
 
+def _blanks(record: RecordVersion, versions: Sequence[RecordVersion]) -> tuple[list[str], RecordVersion | None]:
+    """Return what a migrated sheet or its renewal lacks, and the migrated sheet through which that is filled in."""
+    if record.is_migrated:
+        return missing_labels(record), record
+    migrated = next((version for version in versions if version.is_migrated), None)
+    if migrated is None or record.valid_from is None or record.is_superseded:
+        return [], None
+    missing = missing_labels(record)
+    return missing, migrated if set(missing) & set(missing_labels(migrated)) else None
+
+
 def _menu(user: Any, record: RecordVersion, versions: Any, allowed: set[str], undos: set[str], today: date) -> Menu:
     """That of the whole record, on the page of each of its versions."""
     its, last = timeline_of(record), max(versions, key=lambda one: (one.valid_from or date.min, one.pk))
     is_busy = any(one.status in UNDECIDED and not one.has_effect for one in versions)
     found = change_menu(user, versions, today, is_busy=is_busy or last.consent_ends_on is not None, allowed=allowed)
+    other_partners = {
+        its.url(version, action): version.partner_name
+        for version in versions
+        if getattr(version, "partner_name", "") != getattr(record, "partner_name", "")
+        for action in (its.revise, *its.endings)
+    }
+    for position, option in enumerate(found.options):
+        if partner := other_partners.get(option.url):
+            found.options[position] = option._replace(step=f"{option.step}（{partner}）")
     if "undo_ending_answer" in undos:
         found.options.append(
             Option("終了せずに続ける", "「終了する」の回答の取消し", its.url(record, "undo_ending_answer"))
@@ -194,7 +221,11 @@ class CorrectRecordView(RecordFormView):
 
     def perform(self, form: Any) -> Any:
         given = {name: form.cleaned_data[name] for name in ("reason", "evidence", "lock")}
-        return self.call_service(values=form.values(), **given)
+        before = copy(self.object)
+        corrected = self.call_service(values=form.values(), **given)
+        if note := respelling_note(before, corrected):
+            messages.warning(self.request, note)
+        return corrected
 
     def compare(self, form: Any, conflict: StaleEdit) -> list[Difference]:
         return refuse(form, conflict)

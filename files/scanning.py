@@ -11,6 +11,7 @@ from files import purposes, services
 from files.kinds import MEGABYTE, SCANS
 from files.models import Scan, StoredFile
 from files.purposes import Purpose, Reach
+from history.errors import DomainError
 from history.writing import Actor
 from organization import rules
 from organization.locks import locked
@@ -101,6 +102,10 @@ class Panel:
 def attach(scans: Scans, version: Any, *, name: str, content: bytes, title: str, actor: Actor) -> Scan:
     """写しの添付: store the file and hang it on `version`. Raises NotPermitted, FileRefused, ValidationError."""
     version = locked(version, actor, scans.attach)
+    if version.valid_from is None and scans.versions().filter(supersedes=version).exists():
+        raise DomainError(
+            "この版は、効力が生じる前に置き換えられました。登録のページから、現在の版に添付してください。"
+        )
     stored = services.store(name, content, actor=actor, purpose=scans.purpose)
     scan = scans.model(version=version, file=stored, title=title.strip() or stored.name[:100])
     return scan.store_as(actor, action=scans.attach)

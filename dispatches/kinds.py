@@ -190,6 +190,14 @@ class PaperKind:
     def follow_sending(self, row: Any, dispatch: "Dispatch", before: date | None, on: date, actor: Actor) -> None:
         """Bring its case in line with `dispatch.counts_from`, which was `before`; raise where it cannot be."""
 
+    def sending_note(self, row: Any, dispatch: "Dispatch") -> str:
+        """Return what else recording its sending does, in sentences."""
+        return ""
+
+    def revocation_note(self, row: Any) -> str:
+        """Return what stays when its sending is revoked or it is cancelled, in sentences."""
+        return ""
+
     def resends_as_new(self, row: Any) -> bool:
         """`is_resent_as_new`, where it depends on the paper."""
         return self.is_resent_as_new

@@ -237,8 +237,9 @@ class _Names:
             return "はい" if value else "いいえ"
         if hasattr(field, "in_words"):
             return field.in_words(value)
+        texts = getattr(field.model, "CODE_LISTS", {}).get(field.name, {})
+        value = value.split(",") if texts and isinstance(value, str) else value
         if isinstance(value, list):
-            texts = field.model.CODE_LISTS.get(field.name, {})  # type: ignore[attr-defined]
             # What a check of the trail found is a list of rows, each of several texts.
             return "、".join(
                 " ".join(map(str, item.values())) if isinstance(item, dict) else str(texts.get(item, item))

@@ -153,6 +153,9 @@ class RecordSendingView(DispatchFormView):
     explanation = "{object}　送付日から、通知・報告が済んだものとして扱います。"
     success_message = "送付を登録しました。"
 
+    def get_explanation(self) -> str:
+        return f"{super().get_explanation()}{self.object.paper_kind.sending_note(self.paper, self.object)}"
+
     def get_initial(self) -> dict[str, Any]:
         row = self.object
         return {"sent_on": row.sent_on or self.today, "way": row.way, "tracking_number": row.tracking_number}
@@ -179,6 +182,9 @@ class RevokeSendingView(DispatchFormView):
     heading = "送付の登録の取消し"
     submit_label = "未送付に戻す"
     explanation = "{object}　送付していない書類を、未送付に戻します。日付や方法の誤りは、「送付を修正」で訂正します。"
+
+    def get_explanation(self) -> str:
+        return f"{super().get_explanation()}{self.object.paper_kind.revocation_note(self.paper)}"
 
 
 class RecordReturnView(DispatchFormView):
@@ -210,6 +216,9 @@ class CancelDispatchView(DispatchFormView):
         "{object}　この書類による通知・報告は、済んでいないものとして扱います。"
         "決定そのものは取り消されず、相手にも通知されません。記載の誤りは、「訂正の書類を作成」で改めます。"
     )
+
+    def get_explanation(self) -> str:
+        return f"{super().get_explanation()}{self.object.paper_kind.revocation_note(self.paper)}"
 
     def get_form_class(self) -> type[ReasonForm]:
         return CancelSentForm if self.object.sent_on else ReasonForm

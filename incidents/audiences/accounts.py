@@ -29,10 +29,15 @@ class Account:
 
     @property
     def items(self) -> list[str]:
-        items = items_in(self.incident.data_items)
+        return items_in(self.item_words)
+
+    @property
+    def item_words(self) -> str:
+        """The items stand as they were typed, on one line."""
+        items = [line.strip("・、 　") for line in self.incident.data_items.splitlines() if line.strip()]
         if self.incident.has_my_number and not names_my_number(self.incident.data_items):
             items.append("個人番号")
-        return items
+        return "、".join(items)
 
     @property
     def cause(self) -> str:
@@ -94,7 +99,7 @@ def _common_changes(then: Account, now: Account) -> Iterator[Change]:
     if old.occurred_words != new.occurred_words:
         yield Change("発生日", old.occurred_words, new.occurred_words)
     if added_items(then.items, now.items) or added_items(now.items, then.items):
-        yield Change("個人情報の項目", "、".join(then.items), "、".join(now.items))
+        yield Change("個人情報の項目", then.item_words, now.item_words)
     if letters(then.cause) != letters(now.cause):
         yield Change("原因", then.cause, now.cause, is_prose=True)
     for label, before, after in (

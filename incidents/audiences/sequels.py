@@ -1,13 +1,15 @@
 """Words the section in which a further paper says that it is one, and what has changed."""
 
-from collections.abc import Sequence
+from collections.abc import Collection, Iterator, Sequence
 
+from common.leaks import HEADS
 from common.wareki import format_date
 from incidents.audiences.accounts import Change
 from incidents.audiences.messages import AUDIENCE_OF, Log, Message, logs_of
 from incidents.audiences.updates import COMPARISONS
 from incidents.models import Audience, Incident, Statement
 from incidents.publication.wording import public_title
+from incidents.statements.facts import facts_of
 
 SECTION = "changes"
 REPORT_HEADING = "前回の報告からの変更"
@@ -60,7 +62,7 @@ def _lines(statement: Statement, incident: Incident, is_correction: bool) -> lis
     if last is None:
         return []
     changes = COMPARISONS[last.audience](last.account, log.present_account(incident))
-    lines = [_line(change, last) for change in changes]
+    lines = [_line(change, last) for change in (*_heads_change(statement, last), *changes)]
     if statement.law:
         return lines or ([] if is_correction else [f"本人の数、{_NO_CHANGE}"])
     lead = "前回からの変更点は、つぎのとおりです。"
@@ -71,6 +73,19 @@ def _lines(statement: Statement, incident: Incident, is_correction: bool) -> lis
     day = f"{format_date(last.day)}に" if last.paper else "先に"
     verb = "お知らせ" if last.audience == Audience.PERSONS else "発表"
     return [f"{day}{verb}した事故の続報です。{lead if lines else _NO_CHANGE}", *lines]
+
+
+def _heads_change(report: Statement, last: Message) -> Iterator[Change]:
+    if not (report.law and last.paper and last.paper.coverage):
+        return
+    before = _articles(last.paper.coverage.get("heads", ()), report.law)
+    after = _articles([head.code for head in facts_of(report.incident, report.paper_day).heads], report.law)
+    if before != after:
+        yield Change("該当する事態", before, after)
+
+
+def _articles(codes: Collection[str], law: str) -> str:
+    return "、".join(head.article for head in HEADS if head.code in codes and head.law == law) or "該当と判定した号なし"
 
 
 def _line(change: Change, last: Message) -> str:

@@ -18,7 +18,7 @@ from incidents.cases import lacking
 from incidents.cases.related_steps import earlier_day_steps, other_organ_steps, spread_steps
 from incidents.duties.clocks import Deadline
 from incidents.duties.standing import Duties
-from incidents.duties.steps import judgement_url, needs_review, wait_for_facts
+from incidents.duties.steps import judgement_url, needs_review, review_note, wait_for_facts
 from incidents.models import (
     LEAK_REPORTS,
     Audience,
@@ -34,6 +34,7 @@ from incidents.publication import publishing
 from incidents.publication.services.publishing import is_published
 from incidents.publication.steps import batch_wait, hold_step, hold_url
 from incidents.publication.wording import is_bare
+from incidents.timeline.steps import new_fact_steps
 from web.steps import Button, Link, Step
 
 _PAPERS = {
@@ -72,6 +73,7 @@ class Progress:
         return [
             self._acceptance(),
             *self._of_the_department(),
+            *new_fact_steps(self.incident, self.may),
             *earlier_day_steps(self.incident, self.may),
             self._with_own_rules(self._judgement()),
             *other_organ_steps(self.incident, self.duties, self.may),
@@ -159,8 +161,8 @@ class Progress:
         # A report that is owed already does not wait for the other heads.
         is_urgent = duties.notice.is_open or any(one.kind == StatementKind.PROMPT for one in duties.running)
         step = Step(title, optional=is_urgent or self._is_closed, links=links, button=self._judge("報告義務を判定"))
-        if needs_review(duties):
-            return replace(step, note="判定後に事故の内容が変わりました。")
+        if needs_review(duties):  # a paper that came first would be voided by the new answers
+            return replace(step, note=review_note(duties), optional=self._is_closed)
         if wait := wait_for_facts(duties):
             optional = step.optional or self._cannot_wait
             return replace(step, wait=wait, button=self._judge("調査の結果が分かった"), optional=optional)
@@ -263,7 +265,9 @@ class Progress:
         links += self._links("通知しない場合", "exempt_notice") if notice.articles else []
         if notice.issued_on and not notice.is_open:
             sent = self._sent(title, notice.issued_on, [StatementKind.NOTICE])
-            note = f"{month_day(notice.issued_on)}通知。{notice.remainder}{notice.exemption}"
+            letters = [row.sent_on for row in self._papers(StatementStatus.ISSUED, [StatementKind.NOTICE], "")]
+            days = "、".join(map(month_day, sorted({notice.issued_on, *filter(None, letters)})))
+            note = f"{days}通知。{notice.remainder}{notice.exemption}"
             return replace(sent, note=note, links=[*sent.links, *links])
         if not notice.articles:
             is_left_to_us = self.duties.guideline_report and not self.duties.unsettled and not self._is_closed
@@ -307,10 +311,12 @@ class Progress:
 
     def _sent(self, title: str, day: date, kinds: Collection[str], law: str = "") -> Step:
         links = []
-        for row in [row for row in self._papers(StatementStatus.ISSUED, kinds, law) if row.sent_on][-1:]:
+        sent = [(row, row.sent_on) for row in self._papers(StatementStatus.ISSUED, kinds, law) if row.sent_on]
+        for row, sent_on in sent[-1:]:
+            other_day = "" if sent_on == day else f"（{month_day(sent_on)}送付）"
             pdf = reverse("print_statement", args=[self.incident.pk, row.pk])
             links = [
-                Link(f"発出した{_PAPERS[StatementKind(row.kind)]}", paper_url(self.incident, row)),
+                Link(f"発出した{_PAPERS[StatementKind(row.kind)]}{other_day}", paper_url(self.incident, row)),
                 Link("PDF出力", pdf),
             ]
         return Step(title, done=True, note=f"{month_day(day)}送付", links=links)

@@ -14,7 +14,7 @@ from django.views.decorators.http import require_GET, require_POST
 from common.repeated_reads import remember, shares_reads
 from dispatches.desk import CHANGE, Desk
 from dispatches.models import Approval
-from dispatches.services.approvals import Standing
+from dispatches.services.approvals import Standing, present_stage
 from dispatches.steps import UNDER_WAY
 from incidents.cases.related_steps import related_links, with_related
 from incidents.cases.steps import Progress
@@ -26,6 +26,7 @@ from incidents.desk.paper_form import WritePaper
 from incidents.duties.steps import OPEN_ONLY
 from incidents.models import Statement, StatementStatus, TimelineEvent
 from incidents.statements.checks import missing_parts, needs_wording
+from incidents.statements.form_items import other_organ
 from incidents.statements.paper_kind import STATEMENTS, stored_statement
 from incidents.statements.services import compose_statement
 from incidents.statements.sheets import code_of
@@ -34,16 +35,17 @@ from organization.http import SignedInRequest
 from web.editing import FormStep
 from web.routes import Route
 from web.sheets import sheet_html
-from web.steps import Button, Link, Step, current
+from web.steps import Button, Link, Step, Wait, current
 
 _HELD = "決裁待ちの書類があります。先に進めると、決裁の取り直しになることがあります。"
 # The routes whose form stands in place of a link, those of a single click, and those that change a paper's facts.
 _IN_PLACE = (
     "edit_incident", "decide_publication", "publish_incident", "record_sending", "close_incident", "reopen_incident",
-    "answer_duties", "review_knowing_day",
+    "answer_duties", "review_knowing_day", "review_new_facts",
 )  # fmt: skip
 _ONE_CLICK = ("decide_publication", "reopen_incident")
 _CHANGING = ("draft_statement", "complete_statement", "decide_publication", "publish_incident")
+_ISSUE = "issue"  # in the query: the form of issue, though the paper waits for its approval
 _unkept = cache_control(private=True, no_store=True)  # a browser's copy of a 本人通知 would outlast the 廃棄
 
 
@@ -83,11 +85,37 @@ class IncidentDesk(Desk[Statement]):
             remember(stored_statement, draft, draft.pk)
 
     def get_steps(self) -> list[Step]:
+        return [self._with_approval_wait(step) for step in self._led_steps()]
+
+    def _with_approval_wait(self, step: Step) -> Step:
+        paper = step.paper
+        if step.button or paper is None or paper.stage != Approval.REQUESTED:
+            return step
+        url = f"{self.paper_url(paper)}&{_ISSUE}=1"
+        events = []
+        if self.may_issue and STATEMENTS.may_go_first(paper):
+            events.append(Link("決裁を待たずに発出する", url))
+        if self.may_issue and other_organ(paper):
+            events.append(Link("実施機関で決裁された", url))
+        return replace(step, wait=Wait(f"{step.title}の決裁を待っています", events=events))
+
+    def _only_waits(self, step: Step | None) -> bool:
+        """Return whether the paper that was asked for is with its approver, and no form of it was asked for."""
+        paper = self.asked
+        if paper is None or self.request.method == "POST" or self.query.keys() & {CHANGE, _ISSUE}:
+            return False
+        if not (step and step.button and step.button.url == self.issue_url(paper)):
+            return False
+        return paper.stage == Approval.REQUESTED and present_stage(paper.stage, paper.dispatch_key) == paper.stage
+
+    def _led_steps(self) -> list[Step]:
         steps = self.progress.steps() if self.progress else []
         led = self.with_paper(steps) if steps else None
         waits = any(row.stage == Approval.REQUESTED for row in self.papers)
         if led is None:
             return list(_held(steps)) if waits else steps
+        if self._only_waits(current(led)):
+            return [step if step.optional else replace(step, button=None) for step in _held(led)]
         warned = current(led) if waits and self.asked and self.asked.stage not in UNDER_WAY else None
         return [replace(one, note=one.note + _HELD) if one is warned else one for one in led]
 
@@ -136,6 +164,7 @@ class IncidentDesk(Desk[Statement]):
         context = self.context | {
             "bends": list(self.bends(BENDS, self.context)),
             "is_closing": step and step.url_name == "close_incident",
+            "is_judging": step and step.url_name == "answer_duties",
             "statement": row,
             "paper": row and (shown.get("fragment") or _sheet(row)),
             "offers_change": not isinstance(step, WritePaper) and self.may_issue,

@@ -90,10 +90,15 @@ def suggest(head: Head, incident: Incident, quantities: Sequence[Quantity]) -> S
 
 def fact_for(head: Head, incident: Incident) -> str:
     """The field of the incident, still unknown, that `suggest` reads next for `head`; "" for none."""
+    return next((name for name in facts_behind(head) if getattr(incident, name) is None), "")
+
+
+def facts_behind(head: Head) -> list[str]:
+    """Return the fields of an incident that say whether `head` applies."""
     code = head.counterpart or head.code
     names = ["has_my_number"] if head.law == Law.MY_NUMBER else []
     names += ["has_special_care"] if code == "rule43-1" else _FEARED.get(code, ())[:1]
-    return next((name for name in names if getattr(incident, name) is None), "")
+    return names
 
 
 def _by_care(incident: Incident) -> Suggestion:

@@ -15,8 +15,13 @@ def needs_review(duties: Duties) -> bool:
     return bool(duties.strays) or any(question.is_overtaken for question in duties.questions)
 
 
+def review_note(duties: Duties) -> str:
+    items = "、".join(dict.fromkeys(item for question in duties.questions for item in question.new_items))
+    return f"判定後に、項目（{items}）が増えました。" if items else "判定後に事故の内容が変わりました。"
+
+
 def judgement_url(incident: Incident, duties: Duties) -> str:
-    query = None if needs_review(duties) else {"only": OPEN_ONLY}
+    query = None if duties.strays else {"only": OPEN_ONLY}
     return reverse("answer_duties", args=[incident.pk], query=query)
 
 

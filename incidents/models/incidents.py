@@ -10,6 +10,7 @@ from django.db.models import Q
 
 from common import fiscal_year
 from common.fields import EndTransform, PartialDateField, StartTransform
+from common.leaks import Law
 from common.municipality import localize_lazy
 from common.pages import HasPage
 from common.validators import long_text, reason_text
@@ -221,6 +222,8 @@ class Incident(CountedSaves, DepartmentScoped, TrackedModel, HasPage):
     lock = models.PositiveIntegerField("保存回数", default=0)
     token = models.UUIDField("送信票", unique=True, editable=False)
     source_note = models.CharField("出典・注記", max_length=300, blank=True)
+
+    CODE_LISTS = {"closed_under": dict(Law.choices)}
 
     objects = IncidentQuerySet.as_manager()
 

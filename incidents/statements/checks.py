@@ -3,6 +3,7 @@
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 from datetime import date
+from itertools import product
 
 from django.utils import timezone
 
@@ -35,6 +36,7 @@ from incidents.statements import completeness, composition, form_items, joint_re
 from incidents.statements.comparison import numbers_in
 from incidents.statements.contacts import contact_on, without_leavers
 from incidents.statements.facts import Facts, facts_of
+from incidents.statements.particulars import without_receivers
 from incidents.statements.sheets import code_of, values
 from incidents.statements.staff_names import require_no_staff_names
 from printing import sheets
@@ -316,17 +318,18 @@ def behind_the_facts(statement: Statement) -> list[StatementSection]:
 def no_longer_true(statement: Statement) -> list[StatementSection]:
     """`behind_the_facts`, but for what an approved paper may leave unsaid: who was told since, and a letter's measures.
 
-    One that an earlier release drafted has the facts as they were typed.
+    Nor need it add the number of receivers. One that an earlier release drafted has the facts as they were typed.
     """
-    behind = behind_the_facts(statement)
+    behind = [row for row in behind_the_facts(statement) if row.drafted != without_receivers(vars(row)["now"])]
     if not behind or statement.kind in LEAK_REPORTS:
         return behind
     said = "\n".join(row.drafted for row in behind)
     facts = [facts_of(incident, statement.paper_day) for incident in joint_releases.incidents_of(statement)]
     facts = [outside.as_named(one, said, with_measures=statement.kind == StatementKind.NOTICE) for one in facts]
     is_unworded = not any(line.public_text for one in facts for lines in one.strands.values() for line in lines)
-    for compose in (drafted_from, _composed) if is_unworded else (drafted_from,):
-        then = {one.key: one.text for one in compose(facts, statement, wording_of(statement))}
+    composers = (drafted_from, _composed) if is_unworded else (drafted_from,)
+    for compose, named in product(composers, outside.before_repeats(facts)):
+        then = {section.key: section.text for section in compose(named, statement, wording_of(statement))}
         behind = [row for row in behind if not composition.says_the_same(row.key, row.drafted, then.get(row.key, ""))]
     return behind
 

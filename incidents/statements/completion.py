@@ -19,7 +19,6 @@ from incidents.cases.services.measures import edit_measures
 from incidents.cases.services.reporting import edit_incident
 from incidents.models import LEAK_REPORTS, Counted, Incident, IncidentStatus, Measure, Statement, StatementSection
 from incidents.publication.publishing import PUBLISHING, names_in
-from incidents.publication.services.publishing import is_published
 from incidents.publication.wording import FOR_OUTSIDE
 from incidents.statements import completeness
 from incidents.statements.checks import known_day, require_known, sections_to_edit, wording_of
@@ -194,7 +193,7 @@ def store_facts(
                 lock=incident.lock,
                 on=on,
                 actor=actor,
-                reason=f"{row.get_kind_display()}の作成時に判明" if is_published(incident) else "",
+                fills_gaps=True,
                 names_checked=True,  # what looks like a name was left out of `facts`
             )
         except ValidationError as refusal:

@@ -258,7 +258,8 @@ def _response(facts: Facts, spec: Spec, wording: Wording) -> str:
     told = [Entry(telling.told_on, "", told_words(telling, facts.is_polite)) for telling in tellings]
     if facts.has_particulars:  # reports under two laws on one day would read the same
         told = [line for place, line in enumerate(told) if tellings[place].persons or line not in told[:place]]
-    rows = printed_rows.by_column(printed_rows.in_order([*lines, *told]), facts.last_day)
+    repeats_day = facts.has_particulars and spec["style"] != "timeline"
+    rows = printed_rows.by_column(printed_rows.in_order([*lines, *told]), facts.last_day, repeats_day=repeats_day)
     if spec["style"] == "timeline":
         return printed_rows.written(rows)
     return "\n".join(spec.get("mark", "") + "　".join(filter(None, [row.when, row.text])) for row in rows)
@@ -343,7 +344,10 @@ def _advice(facts: Facts, spec: Spec, wording: Wording) -> str:
     risks = {name for name in _ADVICE if getattr(facts.incident, name)}
     if facts.has_particulars and any("rule43-2" in (head.code, head.counterpart) for head in facts.heads):
         risks.add("risks_property")
-    lines = [words for name, words in _ADVICE.items() if name in risks]
+    advice = dict(_ADVICE)
+    if facts.has_particulars:
+        advice["risks_property"] = particulars.payment_advice(facts.incident.data_items)
+    lines = [words for name, words in advice.items() if name in risks]
     if facts.has_particulars and facts.incident.channel in OPEN_ADDRESSES:
         lines.insert(0, particulars.DELETION_REQUEST)
     return "\n".join(lines)
@@ -353,7 +357,7 @@ def _person_response(facts: Facts, spec: Spec, wording: Wording) -> str:
     incident = facts.incident
     told = facts.told(Audience.PERSONS)
     entries = [Entry(telling.told_on, "", told_words(telling) + _how(telling, facts)) for telling in told]
-    rows = printed_rows.by_column(entries, BLANK)
+    rows = printed_rows.by_column(entries, BLANK, repeats_day=facts.has_particulars)
     lines = [f"{row.when}　{row.text}" for row in rows]
     if incident.notice_exemption == NoticeExemption.DIFFICULT or (incident.notice_exemption and facts.law == Law.ACT):
         number = f"{incident.exempt_persons:,}名：" if incident.exempt_persons else ""

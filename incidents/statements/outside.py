@@ -46,6 +46,19 @@ def as_named(facts: Facts, text: str, *, with_measures: bool) -> Facts:
     return replace(facts, tellings=tellings, measures=measures)
 
 
+def before_repeats(all_facts: Sequence[Facts]) -> Iterator[Sequence[Facts]]:
+    """Yield the facts, and those before each telling that reads like an earlier one, which `as_named` keeps too."""
+    yield all_facts
+    seen = set()
+    for telling in sorted((row for facts in all_facts for row in facts.tellings), key=lambda row: row.pk):
+        words = told_words(unnamed(telling))
+        if words in seen:
+            yield [
+                replace(facts, tellings=[row for row in facts.tellings if row.pk < telling.pk]) for facts in all_facts
+            ]
+        seen.add(words)
+
+
 def _wordings(telling: Telling) -> list[str]:
     return [
         told_words(telling),

@@ -17,7 +17,7 @@ from history.writing import Actor
 from incidents.audiences.messages import COMMISSION
 from incidents.models import LEAK_REPORTS, Incident, IncidentStatus, Statement, StatementKind
 from incidents.models.tellings import Audience, Means, Reach, Telling
-from incidents.publication.services.publishing import publish_announced
+from incidents.publication.services.publishing import is_published, publish_announced, published_with
 from incidents.publication.wording import FOR_OUTSIDE, is_bare, public_words
 from incidents.statements import form_items, services, typed_texts
 from incidents.statements.cautions import cautions_of
@@ -119,6 +119,16 @@ class Statements(PaperKind):
             _note_telling(row, dispatch, actor, action)
         if dispatch.options.get("publishes") and dispatch.counts_from:
             publish_announced(row, announced_on=dispatch.counts_from, on=on, actor=actor)
+
+    def sending_note(self, row: Statement, dispatch: Dispatch) -> str:
+        if dispatch.options.get("publishes") and published_with(row):
+            return "送付日を公表日として、対外的な概要を公表ページにも掲載します。掲載は取り消せません。"
+        return ""
+
+    def revocation_note(self, row: Statement) -> str:
+        if row.kind == StatementKind.PRESS_RELEASE and any(map(is_published, incidents_of(row))):
+            return "事故の公表日と公表ページの掲載は、そのまま残ります。"
+        return ""
 
     def draft_correction(self, row: Any, sentence: str, on: date, actor: Actor) -> Any:
         return services.draft_correction(row, sentence, on, actor)

@@ -1,5 +1,6 @@
 """The facts that a paper's overview adds, because its layout has no section for them."""
 
+import re
 from collections.abc import Iterator
 from copy import copy
 
@@ -11,6 +12,7 @@ DELETION_REQUEST = (
     "該当のメールには、他の方のメールアドレスが表示されています。"
     "お手数ですが、転送や返信はせずに、削除してくださいますようお願いします。"
 )
+_PAYMENT_MEANS = {"預貯金口座": "口座|通帳|預金|貯金|キャッシュカード", "クレジットカード": "クレジット|クレカ"}
 _NEUTRAL_NAMES: dict[str, str] = {
     Audience.PERSONS: "本人またはその関係者",
     Audience.POLICE: "警察",
@@ -27,6 +29,18 @@ def sentences(facts: Facts) -> Iterator[str]:
         yield "個人情報の漏えい、滅失および毀損はありません。"
     if incident.is_encrypted:
         yield "対象の個人情報には、高度な暗号化等の措置を講じています。"
+
+
+def without_receivers(text: str) -> str:
+    """Return an overview as it was drafted before the number of receivers was known."""
+    return re.sub(r"\n(?:メールを受信した|受け取った)方は、[\d,]+名です。", "", text)
+
+
+def payment_advice(data_items: str) -> str:
+    """Name only the means of payment that are among the items, so that nobody fears for another."""
+    means = "や".join(name for name, pattern in _PAYMENT_MEANS.items() if re.search(pattern, data_items))
+    request = "身に覚えのない取引がないかをご確認ください。"
+    return f"{means}に、{request}" if means else request
 
 
 def for_commission(incident: Incident) -> Iterator[str]:

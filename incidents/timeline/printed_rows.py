@@ -42,14 +42,17 @@ def in_order(entries: Iterable[Entry]) -> list[Entry]:
     return [entry for _, _, entry in sorted(placed, key=lambda one: (one[0][0], one[0][1] or 0, one[1]))]
 
 
-def by_column(entries: Sequence[Entry], after: PartialDate = BLANK) -> list[Row]:
+def by_column(entries: Sequence[Entry], after: PartialDate = BLANK, *, repeats_day: bool = False) -> list[Row]:
     """Press release and report of 2022: a day a row; the year is left out when it is that of the row above.
 
     A row of the same day has an empty first column. `after`: the day above the first row. A time precedes the text.
+    A list has no column under which a row could stand, so it `repeats_day`.
     """
     rows, above = [], after
     for entry in entries:
-        when = "" if not entry.day or (_same(entry.day, above) and rows) else _short(entry.day, above)
+        when = (
+            "" if not entry.day or (_same(entry.day, above) and rows and not repeats_day) else _short(entry.day, above)
+        )
         rows.append(Row(when, f"{entry.time}　{_one_line(entry.text)}" if entry.time else _one_line(entry.text)))
         above = entry.day or above
     return rows

@@ -81,7 +81,7 @@ def test_items_that_the_department_finds_later_are_judged_and_told_to_everybody_
     assert "新しい事実を報告" in clerk.get(incident.get_absolute_url()).text
     submit(clerk, "send_new_facts", incident, found_on=str(TODAY), text="所得と口座番号も載っていた。")
     assert "追加の報告" in Notice.objects.filter(user=officer).latest("pk").text
-    assert "追加の報告を確認" in office.get(incident.get_absolute_url()).text
+    assert "追加の報告の確認" in office.get(incident.get_absolute_url()).text
     (task,) = tasks(officer, "new_facts")
     assert "所得と口座番号も" in office.get(task.step_url).text
     submit(office, "edit_incident", incident, data_items="氏名、住所、所得、口座番号")
@@ -91,7 +91,7 @@ def test_items_that_the_department_finds_later_are_judged_and_told_to_everybody_
     (duty,) = tasks(officer, "incident_clocks")
     assert "再判定" in duty.detail
     assert "本人への通知" in duty.detail
-    assert boxes(office, duty.step_url)["reply_rule43-2"] == ""
+    assert boxes(office, duty.step_url)["risks_property"] == ""
     submit(office, "answer_duties", incident, **{"reply_rule43-1": "no", "reply_rule43-2": "yes"})
 
     letter = send_next(office, incident, "通知文を作成")

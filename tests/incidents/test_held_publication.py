@@ -8,6 +8,7 @@ from django.utils import timezone
 
 from history.errors import DomainError
 from incidents.models import StatementKind
+from tests.dispatches.desk import dispatch_of
 from tests.home.dashboards import tasks
 from tests.incidents.desk_user import DeskUser, officer_with_policy
 from tests.incidents.factories import answered, known, sent, spread
@@ -87,8 +88,12 @@ def test_a_release_that_is_announced_later_publishes_the_incident_then(officer, 
     desk.click("発出", sending="later")
     assert not is_public(client, incident)
     assert "公表ページにも掲載" in desk.text
+    dispatch = dispatch_of(incident.statements.latest("pk"))
+    assert "掲載は取り消せません" in desk.client.get(reverse("record_sending", args=[dispatch.pk])).text
     desk.click("送付を登録", way="web")
     assert is_public(client, incident)
+    for route in ("revoke_sending", "cancel_dispatch"):
+        assert "掲載は、そのまま残ります" in desk.client.get(reverse(route, args=[dispatch.pk])).text
 
 
 def test_the_next_batch_and_the_answers_of_other_departments_are_waits(officer):

@@ -88,7 +88,7 @@ def test_no_page_leads_past_the_wording(people):
 
 
 def test_the_letter_says_what_to_watch_for_and_what_is_being_done(people):
-    incident = leak(cause="確認不足", risks_property=True, **WORDED)
+    incident = leak(cause="確認不足", risks_property=True, data_items="クレジットカード番号", **WORDED)
     assert "検討中です" in texts(drafted(incident, LETTER, day=TODAY))["after"]
     edit_measures(incident, values={"text": "2人で宛先を確認する"}, on=TODAY, actor=SYSTEM)
     letter = texts(drafted(incident, LETTER, day=TODAY))

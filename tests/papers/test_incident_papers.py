@@ -50,10 +50,11 @@ def build():
 _rows, rows = shared(build)
 
 
-def new_paper(kind, law=""):
+def new_paper(kind, law="", is_voluntary=False):
     def render(rows):
         with reading_once():
             paper = compose_statement(rows["incident"], kind=kind, law=law, paper_day=DAY)
+            paper.is_voluntary = is_voluntary
             return finished_page(paper, sections_to_edit(paper))
 
     return render
@@ -81,6 +82,18 @@ def yearly_page(route):
 def stored_report(rows):
     report = drafted(rows["incident"], StatementKind.FINAL, "act", DAY)
     return {"paper": report, "section": report.sections.get(key="cause")}
+
+
+def judged_again(**replies):
+    def build(rows):
+        incident = FreshRows(rows)["incident"]
+        if "mynumber_4" in replies:
+            incident.store_as(SYSTEM, action="load_demo", has_my_number=True)
+        if "rule7_4" in replies:
+            incident.department.store_as(SYSTEM, action="edit_organization", reason="診療所のため", is_medical=True)
+        return dict(rows) | {"incident": answered(incident, DAY, **replies)}
+
+    return build
 
 
 INTERNAL = "the office's own record"
@@ -200,7 +213,16 @@ EDITED_PAPER = Variant(
         ),
     },
 )
-VARIANTS = [*FROM_FACTS, EDITED_PAPER]
+OTHER_REPORTS = [
+    Variant(name, f"layout:{kind}", new_paper(kind, law, name == "voluntary"), REPORTED, judged_again(**replies))
+    for name, kind, law, replies in (
+        ("number law", StatementKind.FINAL, "mynumber", {"mynumber_4": "yes"}),
+        ("number guideline", StatementKind.PROMPT, "mynumber", {"mynumber_4": "no"}),
+        ("clinic", StatementKind.FINAL, "medical", {"rule7_4": "yes"}),
+        ("voluntary", StatementKind.PROMPT, "act", {}),
+    )
+]
+VARIANTS = [*FROM_FACTS, *OTHER_REPORTS, EDITED_PAPER]
 
 
 @pytest.mark.only_on("sqlite")

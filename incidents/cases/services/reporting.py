@@ -111,12 +111,13 @@ def edit_incident(
     handled: Sequence[Figure] | None = None,
     reason: str = "",
     names_checked: bool = False,
+    fills_gaps: bool = False,
 ) -> Incident:
     """事故の編集: `values` of EDITABLE; `departments`: all 所管 in their order, `handled` (None of them: as they are).
 
     `on`: today. What everybody reads of a published case is changed with a `reason`; before that, too, it is looked
     through for names. The public page stays as it is. Raises StaleEdit, PublishedWords, NamesStaff, LooksLikeName,
-    ValidationError (days in the wrong order or to come).
+    ValidationError (days in the wrong order or to come). An edit that only `fills_gaps` needs no reason.
     """
     incident = locked(incident, actor, "edit_incident")
     incident.check_lock(lock)
@@ -140,7 +141,7 @@ def edit_incident(
     if changed:
         require_public_words(incident, names_checked=names_checked)
     if changed and is_published(incident):
-        if not reason.strip():
+        if not (reason.strip() or fills_gaps):
             raise PublishedWords(changed)
         keep_published(incident, before)
     if incident.is_attack and not was_attack:

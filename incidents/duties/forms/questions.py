@@ -1,4 +1,4 @@
-"""The one set of questions that settles an incident's duties. It asks only what the report has left open."""
+"""The one set of questions that settles an incident's duties. It asks only what is open, or in doubt again."""
 
 from copy import copy
 from typing import Any
@@ -9,7 +9,7 @@ from django.utils.html import escape
 
 from common import explicit_answers
 from common.leaks import Head, Law
-from incidents.duties.facts import fact_for, suggest
+from incidents.duties.facts import fact_for, facts_behind, suggest
 from incidents.duties.standing import Duties
 from incidents.models import DutyReply, Incident
 from web.forms import RowForm
@@ -31,15 +31,21 @@ class DutyQuestionsForm(RowForm):
     def __init__(self, *args: Any, incident: Incident, duties: Duties, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
         self.duties = duties
+        self.doubted = _doubted_facts(incident, duties)
+        incident = copy(incident)
+        for name in self.doubted:
+            setattr(incident, name, None)
         self.incident = incident
         self.asked_heads: dict[str, Head] = {}
         self.suggested: dict[tuple[str, str], list[Head]] = {}
         quantities = list(incident.quantities.filter(is_removed=False))
         with_my_number = copy(incident)
         with_my_number.has_my_number = True
-        for question in duties.unsettled:
+        for question in duties.questions:
             head = question.head
-            reply, why = question.suggestion
+            if head not in duties.undecided:
+                continue
+            reply, why = suggest(head, incident, quantities)
             if reply != DutyReply.UNKNOWN:
                 self.suggested.setdefault((reply.label, why), []).append(head)
                 continue
@@ -71,7 +77,7 @@ class DutyQuestionsForm(RowForm):
 
     def arguments(self) -> dict[str, Any]:
         given = self.cleaned_data
-        facts = {}
+        facts: dict[str, bool | None] = {name: None for name in self.doubted if name in self.fields}
         for name in _FACT_QUESTIONS:
             if given.get(name) in (DutyReply.YES, DutyReply.NO):
                 facts[name] = given[name] == DutyReply.YES
@@ -81,3 +87,9 @@ class DutyQuestionsForm(RowForm):
             if given[name] and was_shown:
                 replies[head.code] = DutyReply(given[name])
         return {"facts": facts, "replies": replies, "lock": given["lock"]}
+
+
+def _doubted_facts(incident: Incident, duties: Duties) -> list[str]:
+    """Return the facts that were denied before further items were found."""
+    names = [name for question in duties.questions if question.new_items for name in facts_behind(question.head)]
+    return [name for name in names if getattr(incident, name) is False]

@@ -75,29 +75,32 @@ def answer_duties(
 def settle_duties(
     incident: Incident,
     *,
-    facts: Mapping[str, bool],
+    facts: Mapping[str, bool | None],
     replies: Mapping[str, DutyReply],
     lock: int,
     on: date,
     actor: Actor,
 ) -> Incident:
-    """Store `facts`, and answer every open head as they suggest. `replies` answer the heads that no fact settles.
+    """Store `facts`, and answer every undecided head as they suggest. `replies` answer those that no fact settles.
 
     What is still unknown is recorded as 確認中. Raises StaleEdit.
     """
     incident = locked(incident, actor, "answer_duties")
+    undecided = duties_of(incident, on).undecided
     if facts:
         rules.require(actor, "edit_incident", incident)
         incident.check_lock(lock)
         lock = incident.store_as(actor, action="edit_incident", **facts).lock
     answers = {}
-    for question in duties_of(incident, on).unsettled:
+    for question in duties_of(incident, on).questions:
+        if question.head not in undecided:
+            continue
         reply, reason = question.suggestion
         if reply == DutyReply.UNKNOWN:
             reply = replies.get(question.head.code, DutyReply.UNKNOWN)
             reason = f"「{question.words}」に「{'はい' if reply == DutyReply.YES else 'いいえ'}」と回答"
         if reply == DutyReply.UNKNOWN:
-            reason = question.answer.reason if question.answer else ""
+            reason = question.answer.reason if question.answer and not question.is_settled else ""
         answers[question.head.code] = (reply, reason)
     return answer_duties(incident, answers=answers, lock=lock, on=on, actor=actor)
 

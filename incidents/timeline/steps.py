@@ -1,0 +1,26 @@
+"""A department's new facts as a step: the office reads them before any paper, and the department waits."""
+
+from collections.abc import Collection, Iterator
+
+from django.urls import reverse
+
+from common.municipality import localize
+from incidents.models import Incident, IncidentStatus
+from web.steps import Button, Step, Wait
+
+
+def new_fact_steps(incident: Incident, may: Collection[str]) -> Iterator[Step]:
+    """The desk annotates `incident` with `has_new_facts`."""
+    has_new_facts = getattr(incident, "has_new_facts", False)
+    title = "追加の報告の確認"
+    if "review_new_facts" in may:
+        if has_new_facts:
+            yield Step(title, button=Button("追加の報告を確認", reverse("review_new_facts", args=[incident.pk])))
+    elif "send_new_facts" in may:
+        note = "新たに判明したことは、「新しい事実を報告」で伝えてください。"
+        if has_new_facts:
+            yield Step(
+                title, note=f"追加の報告を送りました。{note}", wait=Wait(localize("情報公開課の確認を待っています"))
+            )
+        elif incident.status == IncidentStatus.OPEN:
+            yield Step(localize("情報公開課の対応"), note=note, wait=Wait(localize("情報公開課の対応を待っています")))

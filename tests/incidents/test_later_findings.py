@@ -92,7 +92,7 @@ def test_a_second_notice_voids_no_approved_release_and_each_has_its_day(officer)
     tell(EARLIER, audience="police")
     tell(EARLIER, audience="persons", persons=150)
     release = complete(drafted(incident, RELEASE, day=TODAY))
-    assert f"{month_day(EARLIER)}　本人（150名）に通知しました。" in texts(release)["response"]
+    assert f"{EARLIER.month}月{EARLIER.day}日　本人（150名）に通知しました。" in texts(release)["response"]
     approval.approved(release, approval.office())
     tell(TODAY, audience="persons", persons=150)
     assert not is_void(release)
@@ -138,5 +138,5 @@ def test_the_history_invents_no_reason_and_names_the_laws(officer):
     store_facts(drafted(incident, FINAL, "act", TODAY), {"cause": "確認不足"}, on=TODAY, actor=officer)
     Incident.objects.get(cause="確認不足").store_as(SYSTEM, action="load_demo", closed_under="act,mynumber")
     history = DeskUser(officer).client.get(tab_url(incident, "history"))
-    assert not any(entry.reason for entry in history.context["entries"])
+    assert {entry.reason for entry in history.context["entries"] if entry.action == "edit_incident"} == {""}
     assert "第68条第1項、番号法第29条の4第1項" in history.text

@@ -213,13 +213,14 @@ EDITED_PAPER = Variant(
         ),
     },
 )
+BY_CLINIC = REPORTED | {"incident": IN_REPORT.but(shown="department")}
 OTHER_REPORTS = [
-    Variant(name, f"layout:{kind}", new_paper(kind, law, name == "voluntary"), REPORTED, judged_again(**replies))
-    for name, kind, law, replies in (
-        ("number law", StatementKind.FINAL, "mynumber", {"mynumber_4": "yes"}),
-        ("number guideline", StatementKind.PROMPT, "mynumber", {"mynumber_4": "no"}),
-        ("clinic", StatementKind.FINAL, "medical", {"rule7_4": "yes"}),
-        ("voluntary", StatementKind.PROMPT, "act", {}),
+    Variant(name, f"layout:{kind}", new_paper(kind, law, name == "voluntary"), fields, judged_again(**replies))
+    for name, kind, law, fields, replies in (
+        ("number law", StatementKind.FINAL, "mynumber", REPORTED, {"mynumber_4": "yes"}),
+        ("number guideline", StatementKind.PROMPT, "mynumber", REPORTED, {"mynumber_4": "no"}),
+        ("clinic", StatementKind.FINAL, "medical", BY_CLINIC, {"rule7_4": "yes"}),
+        ("voluntary", StatementKind.PROMPT, "act", REPORTED, {}),
     )
 ]
 VARIANTS = [*FROM_FACTS, *OTHER_REPORTS, EDITED_PAPER]

@@ -21,7 +21,7 @@ def deemed_served_on(notice: AppealEvent) -> date:
 
 
 def effective_on(appeal: Appeal) -> date | None:
-    """Return when the appellant was served, and also the requester if a third party has won."""
+    """Return its earliest day: when it was sent to the appellant, and to the requester if a third party has won."""
     days = [
         party.ruling_told_on
         for party in parties_of(appeal)

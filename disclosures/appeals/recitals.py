@@ -80,7 +80,7 @@ def _later_decisions(appeal: Appeal) -> Iterator[str]:
             continue
         revised.add(outcome.pk)
         if outcome.decided_on <= (appeal.ruled_on or date.max):
-            yield f"実施機関は、{format_date(outcome.decided_on)}付けで「{words_of(outcome)}」の決定をした。"
+            yield f"実施機関は、{format_date(outcome.decided_on)}に「{words_of(outcome)}」の決定をした。"
 
 
 def _upheld_decision(appeal: Appeal) -> str:

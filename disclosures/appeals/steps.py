@@ -8,7 +8,6 @@ from django.urls import reverse
 from disclosures.appeals import hearing_steps
 from disclosures.appeals.bundles import LEADS
 from disclosures.appeals.decisions import notice_of, result_words
-from disclosures.appeals.effect import effective_on
 from disclosures.appeals.notices import owed
 from disclosures.appeals.proceedings import lateness, open_order, pending, why_moot
 from disclosures.appeals.rules import NOTICES, as_ruled, not_carried_out, overturns
@@ -67,11 +66,8 @@ def _steps(progress: Progress, appeal: Appeal) -> Iterator[Step]:
 
 
 def _effect(appeal: Appeal) -> str:
-    if appeal.is_withdrawn:
-        return ""
-    if day := effective_on(appeal):
-        return f"　{day_text(day)}の送達により効力が生じました。"
-    return "　効力は、裁決書の送達により生じます。"
+    """Name no day, because the record has only that of the posting, not of the arrival."""
+    return "" if appeal.is_withdrawn else "　効力は、裁決書の送達により生じます。"
 
 
 def _aside(step: Step, is_aside: bool = True) -> Step:

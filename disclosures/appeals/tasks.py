@@ -6,12 +6,11 @@ from typing import Any
 from django.db.models import Exists, OuterRef, Q, QuerySet
 from django.urls import reverse
 
+from disclosures.appeals.deeds import first_deed, next_deed, paper_fields, unsent_notices
 from disclosures.appeals.notices import owed
-from disclosures.appeals.proceedings import open_oral_hearing, open_order, owes_forwarding, why_moot
+from disclosures.appeals.proceedings import open_oral_hearing, owes_forwarding, why_moot
 from disclosures.appeals.rules import (
     CONCLUSION_TOLD,
-    DEFENCE_TOLD,
-    ORDER_TOLD,
     RULING_TOLD,
     not_carried_out,
     parties_of,
@@ -78,7 +77,8 @@ class AppealsUnderWay(TaskSource):
     def read(self, rows: QuerySet) -> QuerySet:
         """An appeal that was only received waits for nobody, so its rows need not be read."""
         has_begun = Q(consulted_on__isnull=False) | Q(letters__isnull=False) | Q(events__isnull=False)
-        has_begun |= Q(parties__defence_told_on__isnull=False)
+        has_begun |= Q(parties__defence_told_on__isnull=False) | Q(ruled_on__isnull=False) | ~Q(draft_ruling="")
+        has_begun |= Q(outcome=None) | Q(filed_against__isnull=False)  # these may have lost their object
         return super().read(rows.annotate(has_begun=Exists(Appeal.objects.filter(has_begun, case=OuterRef("pk")))))
 
     def tasks(self, items: list[Any]) -> list[Task]:
@@ -86,11 +86,13 @@ class AppealsUnderWay(TaskSource):
         begun = [case for case in items if case.has_begun and case.status != RequestStatus.OPEN]
         related_rows.prefetch(begun, "appeals", "appeal_parties", "appeal_events", "letters", "outcomes")
         open_keys = set(_open_appeals().filter(case__in=begun).values_list("pk", flat=True))
-        fields = {}
+        fields: dict[DisclosureRequest, dict[str, Any]] = {
+            case: {"verb": first_deed(case), "state": ("submitted", "対応中")} for case in items
+        }
         for case in begun:
             appeals = [appeal for appeal in related_rows.standing(case, "appeals") if appeal.pk in open_keys]
-            fields[case] = _fields_of_a_wait(appeals, self.day)
-        return [self.line(case, state=("submitted", "対応中"), **fields.get(case, {})) for case in items]
+            fields[case] |= _fields_of_row(case, appeals, self.day)
+        return [self.line(case, **fields[case]) for case in items]
 
 
 def _open_appeals() -> QuerySet:
@@ -98,15 +100,15 @@ def _open_appeals() -> QuerySet:
     return Appeal.objects.standing().filter(Q(ruled_on=None) | not_carried_out() | Q(pk__in=unserved_appeals))
 
 
-def _fields_of_a_wait(appeals: list[Appeal], today: date) -> dict[str, Any]:
-    """Return what the row says if all of these open appeals wait for others; nothing if the office has to act."""
+def _fields_of_row(case: DisclosureRequest, appeals: list[Appeal], today: date) -> dict[str, Any]:
+    """Return what the office has to do in these open appeals, or else whom they wait for."""
     waits: list[AppealWait] = []
     for appeal in appeals:
         if paper_stages(appeal) == {Approval.REQUESTED}:
             continue
         own = list(waits_of(appeal, today))
         if not own or _has_work(appeal):
-            return {}
+            return paper_fields(case, appeals) or {"verb": next_deed(appeal)}
         waits += own
     if not waits:
         return {"verb": "決裁の状況を確認する", "detail": "書類の決裁を待っています。", "is_awaited": True}
@@ -125,10 +127,7 @@ def _has_work(appeal: Appeal) -> bool:
         to_serve = [party for party in parties if RULING_TOLD in owed(party) and not party.ruling_told_on]
         return not all(map(public_notice_wait, to_serve))
     events = related_rows.of(appeal, "appeal_events")
-    unsent = {name for party in parties for name in owed(party) if getattr(party, name) is None} - {CONCLUSION_TOLD}
-    unsent.discard(DEFENCE_TOLD if open_order(events) else ORDER_TOLD)
-    if appeal.consulted_on:
-        unsent.discard(DEFENCE_TOLD)
+    unsent = unsent_notices(appeal) - {CONCLUSION_TOLD}
     hearing = open_oral_hearing(events)
     has_duty = owes_forwarding(appeal) or owes_answer(appeal) or (hearing and not hearing.due_on)
     return bool(unsent or has_duty or paper_stages(appeal) or appeal.draft_ruling or why_moot(appeal))

@@ -28,6 +28,7 @@ from disclosures.letters.carrying import FACTS, SET_ASIDE
 from disclosures.letters.facts import senders_of
 from disclosures.letters.forms import LetterForm
 from disclosures.letters.gaps import IN_CASE
+from disclosures.letters.reasons import says_nothing
 from disclosures.letters.services import words_of
 from disclosures.models import DisclosureRequest, Document, Letter, Method, Outcome, OutcomeKind, Withholding
 from printing.prose.filling import TO_FILL
@@ -68,6 +69,7 @@ class DecisionForm(NumberForm, DecideRequestForm):
         ("parts", "開示しない部分", ("parts_verdict",)),
         ("reason", "理由", ("phrase", "reason")),
         ("titles", "開示しない文書", ("names_titles",)),
+        ("absent", *ABSENT_SECTION),
     )
 
     def __init__(
@@ -82,7 +84,7 @@ class DecisionForm(NumberForm, DecideRequestForm):
         unasked = ("transferred_to", "conferred_on", *(() if asks_day else ("decided_on",)))
         self.fields = {name: one for name, one in self.fields.items() if name not in unasked}
         unusual = (f"{'決定した日、' * asks_day}希望への対応、一部のみの決定など", _UNUSUAL)
-        self.SECTIONS = (ABSENT_SECTION, unusual)  # type: ignore[assignment]
+        self.SECTIONS = (unusual,)  # type: ignore[assignment]
         is_proposed = any(self._document_of(part).referral_id for part in self.parts)
         if not is_proposed or (draft and draft.kind in WITHHOLDING) or under_revision(case):
             del self.fields["parts_verdict"]
@@ -159,6 +161,7 @@ class FoundForm(DocumentsForm):
         tables = [one for one in self.visible_fields() if self["seen"].data == seen]
         self.is_bound = any(_cells(one, one.data) != _cells(one, one.initial) for one in tables)
         self.is_open = self.is_bound or self.is_replaced or any(TO_FILL in one["reason"] for one in rows["withheld"])
+        self.is_open |= any(says_nothing(part["reason"]) for part in rows["withheld"])
 
     def saved_texts(self) -> dict[str, str]:
         """Each table as `common.sent_texts` gives what was typed into it."""

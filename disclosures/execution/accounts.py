@@ -34,6 +34,7 @@ class Account:
             if execution.outcome_id in keys and not is_self_paid(execution):
                 charge = execution.fee if execution.charge is None else execution.charge
                 self.settlements[execution] = Settlement(charge, owed=charge)
+        self.paid_for: dict[Payment, list[Execution]] = {payment: [] for payment in self.payments}
         self._unused = self._after_refunds()
         self._allocate()
 
@@ -75,6 +76,7 @@ class Account:
             if payment.kind == PaymentKind.WAIVED:
                 settlement.waived += part
             elif part:
+                self.paid_for[payment].append(execution)
                 settlement.last_paid_on = max(payment.paid_on, settlement.last_paid_on or date.min)
 
 

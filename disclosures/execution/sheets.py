@@ -8,6 +8,7 @@ from django.utils import timezone
 from common.wareki import format_date
 from disclosures.execution.plans import Plan
 from disclosures.execution.prices import handed_quantity
+from disclosures.letters.defaults import notified_postage
 from disclosures.letters.facts import senders
 from disclosures.models import Application, DisclosureRequest, Method, Outcome, Payment, PaymentKind
 from printing.sheets import Issued, Layout, Sheet, Values, register
@@ -24,7 +25,9 @@ def _yen(amount: int | None) -> str:
 def _head(case: DisclosureRequest, day: date) -> dict[str, str]:
     """The name is printed only where the caller has logged a look and set `opened_person`."""
     sender = senders(None, day)
+    telephone = sender["ward_telephone"] and f"電話　{sender['ward_telephone']}"
     return {
+        "contact": "\n".join(filter(None, [sender["office"], sender["ward_address"], telephone])),
         "day": format_date(day),
         "name": getattr(case, "opened_person", {}).get("name", ""),
         "sender": f"{sender['ward']}　{sender['office']}",
@@ -47,9 +50,25 @@ def _notice_values(outcome: Outcome) -> Values:
 
 
 def _receipt_values(payment: Payment) -> Values:
-    execution = payment.execution
-    copies = str(handed_quantity(execution)) if execution and not execution.is_removed else ""
-    return _head(payment.case, payment.paid_on) | {"copies": copies, "amount": _yen(payment.amount)}
+    copies, postage = _paid_for(payment)
+    amount = _yen(payment.amount) + (f"（うち送付の費用{_yen(postage)}）" if postage else "")
+    return _head(payment.case, payment.paid_on) | {"copies": copies, "amount": amount}
+
+
+def _paid_for(payment: Payment) -> tuple[str, int]:
+    """Return the copies and the postage. Nobody has said how a part payment divides, so it names no postage."""
+    plan = Plan(payment.outcome, payment.paid_on)
+    executions = plan.account.paid_for.get(payment, [])
+    if payment.execution and not payment.execution.is_removed:
+        executions = [payment.execution]
+    if len(executions) == 1:
+        execution = executions[0]
+        postage = execution.application.postage if execution.application else notified_postage(execution.outcome)
+        covers_postage = execution.method == Method.SENDING and postage <= payment.amount == execution.charge
+        return str(handed_quantity(execution)), postage if covers_postage else 0
+    if not executions and payment.amount == plan.cost:
+        return str(plan.quantity(plan.due_documents)), plan.postage(plan.method)
+    return "", 0
 
 
 def _context(values: Values, layout: Layout, baseline: Values | None = None) -> dict[str, object]:

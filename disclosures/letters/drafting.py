@@ -134,7 +134,7 @@ def draft(letter: Letter, person: Mapping[str, str], layout: Layout | None = Non
     words = _compose(layout, shared, facts, has_appeal=owes_advice(letter))
     papers.copy_served(letter, words["sections"])
     if letter.follows_ruling:
-        words["lead"] = f"{facts['ruled_on']}付けの裁決に基づき、{words['lead']}"
+        words["lead"] = f"{facts['ruled_on']}にした裁決に基づき、{words['lead']}"
         papers.add_changes(letter, words["sections"])
     revisions.name_earlier(letter, words)
     if pages := pages_told(letter):

@@ -37,7 +37,7 @@ _STATUTE = (
 _STATUTE_WORD = re.compile("|".join(sorted(_STATUTE.split(), key=len, reverse=True)))
 _OTHER_WORD = re.compile(r"[一-龥々ァ-ヶーA-Za-z0-9]{2,}")
 _IN_THE_CASE = "請求のページの「理由」に記載してください。"
-_ASK_FOR_FACTS = f"条文や結論の繰り返しになっています。どの情報が、なぜ該当するのかを、{_IN_THE_CASE}"
+_ASK_FOR_FACTS = "条文や結論の繰り返しになっています。どの情報が、なぜ該当するのかを、"
 _REQUESTER = "開示請求者"
 
 
@@ -69,7 +69,8 @@ def doubts(letter: Letter, words: Words) -> Iterator[str]:
     texts = {one["key"]: one["text"] for one in words["sections"]}
     rows = [line.split(BAR) for line in texts.get("withheld", "").splitlines()]
     if parts := "」「".join(cells[1] for cells in rows if len(cells) > 2 and says_nothing(cells[-1])):
-        yield f"「{parts}」を開示しない理由が、{_ASK_FOR_FACTS}"
+        place = "「裁決に基づく決定」の修正" if letter.follows_ruling else "「対象文書と開示しない部分の編集」"
+        yield f"「{parts}」を開示しない理由が、{_ASK_FOR_FACTS}請求のページの{place}で記載してください。"
     yield from _wording_doubts(words, texts)
     result = next((kind for kind in _REFUSING if code_of(letter) == decision_code(kind)), None)
     if not letter.follows_ruling and letter.outcome and letter.outcome.kind == OutcomeKind.PARTLY_ACCEPTED:
@@ -82,7 +83,7 @@ def doubts(letter: Letter, words: Words) -> Iterator[str]:
         if not pattern.search(reason):
             yield f"理由に、根拠の条文がありません。{ground}を、{_IN_THE_CASE}"
     if says_nothing(reason):
-        yield f"理由が、{_ASK_FOR_FACTS}"
+        yield f"理由が、{_ASK_FOR_FACTS}{_IN_THE_CASE}"
     if result == OutcomeKind.EXISTENCE_REFUSED and _names_a_document(letter, texts):
         yield "対象文書の件名が記載されています。文書があることが分かるため、削除してください（法第81条）。"
     if result == OutcomeKind.REFUSED and hides_titles(letter) and _names_a_document(letter, texts):

@@ -1,5 +1,6 @@
 """What the notice of a further decision says of the earlier one, and how a letter names a decision."""
 
+import re
 from typing import Any
 
 from common.wareki import format_date
@@ -13,6 +14,12 @@ _LEADS: dict[str, str] = {
     Revision.REVOCATION: "{}を職権により取り消したので、改めて、",
     Revision.SUPPLEMENT: "{}に追加して、",
 }
+_TWO_DAYS = re.compile(r"((?:令和|平成)[元\d]+年\d+月\d+日)付けの(?=「[^」]+」の決定（(?!\1)[^、。]+?で通知）)")
+
+
+def as_notified(text: str) -> str:
+    """Drop a cited decision's own day where its notice bears another, which is the only one that the reader has."""
+    return _TWO_DAYS.sub("", text)
 
 
 def citation(decision: Decision, organ: Organ) -> str:
@@ -21,7 +28,8 @@ def citation(decision: Decision, organ: Organ) -> str:
     own = next((one for one in sent if one.organ in (organ, None)), None)
     notice = notice_of(decision.appeal) if decision.appeal else own
     told = f"（{format_date(notice.paper_day)}付け{notice.number}で通知）" if notice else ""
-    return f"{format_date(decision.decided_on or decision.outcome.decided_on)}付けの「{decision.words}」の決定{told}"
+    day = format_date(decision.decided_on or decision.outcome.decided_on)
+    return as_notified(f"{day}付けの「{decision.words}」の決定{told}")
 
 
 def name_earlier(letter: Letter, words: dict[str, Any]) -> None:

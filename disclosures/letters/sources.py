@@ -19,6 +19,7 @@ from disclosures.letters.decision_texts import without_repeats
 from disclosures.letters.drafting import COUNTED_FROM, Words, counted_from
 from disclosures.letters.facts import apply_by, facts_of, senders
 from disclosures.letters.places import PLACES
+from disclosures.letters.revisions import as_notified
 from disclosures.letters.sendings import replaced_by
 from disclosures.letters.subjects import subjects_of
 from disclosures.models import Letter, LetterKind, LetterStatus
@@ -102,7 +103,7 @@ def changes_of(letter: Letter, words: Words) -> list[ChangedFact]:
     person = person_of(letter.case)
     if carrying.FACTS in words:
         found = changes(words[carrying.FACTS], present_facts(letter, words, person))
-        found = [change for change in found if not _only_drops_repeats(letter, change)]
+        found = [change for change in found if not _is_only_reworded(letter, change)]
     else:
         found = [ChangedFact(label) for label in _proven_changes(letter, words, person)]
     if (draft := letter.outcome) and draft.is_draft:
@@ -112,8 +113,10 @@ def changes_of(letter: Letter, words: Words) -> list[ChangedFact]:
     return found + [ChangedFact("墨塗りのあるページ")] * redaction.has_wrong_pages(letter, words)
 
 
-def _only_drops_repeats(letter: Letter, change: ChangedFact) -> bool:
-    """A draft of an earlier release may give a reason twice. It is still true, and keeps its approval."""
+def _is_only_reworded(letter: Letter, change: ChangedFact) -> bool:
+    """A draft of an earlier release may give a reason twice, or cite two days. It is true, and keeps its approval."""
+    if as_notified(change.before) == change.after:
+        return True
     reasons = [letter.outcome.opened("reason")] if letter.outcome else []
     if letter.appeal:
         reasons.append(letter.appeal.opened("new_reason"))

@@ -32,6 +32,7 @@ from disclosures.letters.sheets.letters import ADDRESS, LETTER
 from disclosures.letters.subjects import subjects_of
 from disclosures.models import DisclosureRequest, Letter, LetterKind, LetterStatus, RequestStatus
 from disclosures.requesters.views.guarding import ConfidentialMixin, confidential
+from dispatches.forms import SENT
 from dispatches.models import Mode, approval_mode
 from dispatches.steps import SUBMIT
 from dispatches.views.mixins import IssueMixin, SubmitMixin
@@ -251,6 +252,9 @@ class IssueLetterView(IssueMixin, LetterFormView):
     def checked(self) -> tuple[Words, list[Telling]]:
         """The words, and those that may tell a third party who asks; reading them is one look."""
         return services.check_letter(self.object, purpose="発出", actor=self.user, is_step=True)
+
+    def get_success_message(self, result: Any) -> str:
+        return "発出し、送付を登録しました。" if self.request.POST.get("sending") == SENT else self.success_message
 
     def sending_day(self) -> date:
         return self.today

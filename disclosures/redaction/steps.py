@@ -4,6 +4,7 @@ from collections.abc import Iterator
 
 from django.urls import reverse
 
+from disclosures.cases.steps.codes import StepCode
 from disclosures.cases.steps.progress import Progress
 from disclosures.kinds import RequestKind
 from disclosures.models import CopyState, OutcomeKind
@@ -39,4 +40,4 @@ def copies(progress: Progress) -> Iterator[Step]:
     elif bare:
         note = "原本を添付すると、この画面で墨塗りができます。紙で作成するときは不要です。"
         button = Button("原本を添付", links[0].url)
-        yield Step(_TITLE, optional=True, note=note, links=links[1:], button=button)
+        yield Step(_TITLE, code=StepCode.ORIGINALS, optional=True, note=note, links=links[1:], button=button)

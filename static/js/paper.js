@@ -53,6 +53,22 @@ if (place) {
   list.scrollTop += place.getBoundingClientRect().top - list.getBoundingClientRect().top - list.clientHeight / 3;
 }
 
+// A preview brings fields as they were when it was asked for. What has been typed since then goes into them.
+const edited = new WeakSet();
+const keepTyped = ({ detail: { target, fragment } }) => {
+  for (const field of target.querySelectorAll("input:not([type=radio], [type=checkbox], [type=file]), select, textarea")) {
+    const fresh = fragment.querySelector(`[name="${CSS.escape(field.name)}"]`);
+    if (!fresh) continue;
+    if (edited.has(field)) {
+      fresh.value = field.value;
+      edited.add(fresh);
+    }
+    if (edited.has(field) || field === document.activeElement) fresh.closest("details")?.setAttribute("open", "");
+  }
+};
+
+for (const type of ["input", "change"]) document.addEventListener(type, (event) => edited.add(event.target));
+document.addEventListener("htmx:oobBeforeSwap", keepTyped);
 document.addEventListener("focusin", (event) => markCurrent(event.target));
 document.addEventListener("htmx:afterSwap", refresh);
 refresh();

@@ -14,16 +14,19 @@ from disclosures.appeals.effect import effective_on
 from disclosures.appeals.services import course, hearing, public_notices
 from disclosures.appeals.services.parties import Person, join_appeal, notify_party
 from disclosures.cases.open_points import refusals
+from disclosures.cases.steps import steps_of
 from disclosures.decisions.services.documents import Found
 from disclosures.execution.services.executing import why_not_executable
 from disclosures.letters import services as letters
 from disclosures.letters.services.companions import draft_companions
 from disclosures.letters.services.decisions import rule_with_letter
+from disclosures.letters.sources import changes_of
 from disclosures.models import EventKind, LetterKind, OutcomeKind, Ruling
 from dispatches.models import Mode
 from dispatches.services import afterwards, approvals
 from history.errors import DomainError
 from history.writing import SYSTEM
+from home.inbox import inbox_of
 from tests.disclosures.factories import received
 from tests.disclosures.letters import drafted, edited, issued, text, ward
 from tests.disclosures.pages import desk_form
@@ -135,6 +138,9 @@ def test_a_partly_allowed_appeal_recites_its_hearing_and_has_two_joint_approvals
         shown = html.fromstring(page.text).xpath("//*[@id='paper']//article/@aria-label")
         assert all(title in label for title, label in zip(titles, shown, strict=True))
         press(page)
+        rows = next(iter(inbox_of(w.people.clerk, TODAY))).rows
+        (task,) = [row.task for row in rows if row.source.code in ("appeals", "papers_to_send")]
+        assert titles[0] in task.verb + task.title
         return desk(w)
 
     press(desk(w), {"answer": "第三者の情報である。"}, number="第1号", **SUBMIT)
@@ -163,10 +169,45 @@ def test_a_partly_allowed_appeal_recites_its_hearing_and_has_two_joint_approvals
     assert "答申（答申第12号）を受けた" in text(ruling, "outline")
     assert "不開示のままとなる部分に不服があるとき" in text(ruling, "appeal")
     notice = letter_of(w, LetterKind.DECISION)
-    assert letters.words_of(notice)["lead"].startswith(f"{format_date(TODAY)}付けの裁決に基づき")
+    assert letters.words_of(notice)["lead"].startswith(f"{format_date(TODAY)}にした裁決に基づき")
     assert ("同席者の氏名" in text(notice, "withheld"), "所見" in text(notice, "withheld")) == (True, False)
     assert (effective_on(appeal_of(w)), w.case.outcomes.count()) == (TODAY, 1)
     assert (len(tasks(w.people.clerk, "requests_to_finish")), tasks(w.people.clerk, "appeals")) == (1, [])
+    assert not any(words in desk(w).text for words in ("効力が生じました", "効力の発生"))
+    executed(again(w.case).outcomes.get(), fee=0, executed_on=TODAY, **BY)
+    course_of_events = ["開示の実施", "審査請求の受付", "裁決に基づく開示の実施"]
+    finished = [step.title for step in steps_of(again(w.case), (), TODAY) if step.done]
+    assert [title for title in finished if title in course_of_events] == course_of_events
+
+
+def test_the_home_names_the_next_deed(w):
+    assert home_row(w) == (False, "弁明書を作成して送付する")
+    consult(w)
+    course.report_appeal(w.appeal, reported_on=ON, **BY)
+    assert home_row(w) == (False, "審理手続の終結を通知する")
+    tell(w, ON, "conclusion_told_on")
+    assert home_row(w) == (False, "裁決を入力する")
+    course.rule_appeal(w.appeal, ruled_on=ON, ruling=Ruling.REJECTED, reason="理由", **BY)
+    assert home_row(w) == (False, "裁決書を送付する")
+
+
+def test_an_unapproved_ruling_is_not_offered_for_issue(w):
+    _, decision = ruling_and_decision(w)
+    page = w.clerk.get(w.case.get_absolute_url(), {"letter": decision.pk}).text
+    assert ("裁決書の下書きを確認" in page, "確認して発出" in page) == (True, False)
+
+
+def test_a_decision_is_cited_by_the_day_of_its_notice_and_an_older_draft_stays_valid(w, monkeypatch):
+    w.outcome.refresh_from_db()
+    w.outcome.store_as(SYSTEM, action="load_demo", decided_on=ON - DAY)
+    with rolled_back("as an earlier release drafted it"), monkeypatch.context() as patch:
+        patch.setattr("disclosures.letters.revisions.as_notified", str)
+        older = drafted(again(w.case), LetterKind.DEFENCE, ON)
+        patch.undo()
+        assert format_date(ON - DAY) in text(older, "decision")
+        assert changes_of(letter_of(w, LetterKind.DEFENCE), letters.words_of(older)) == []
+    cited = text(drafted(again(w.case), LetterKind.DEFENCE, ON), "decision")
+    assert cited.endswith(f"に対する「部分開示」の決定（{format_date(ON)}付け6総第1号で通知）")
 
 
 def test_the_board_is_awaited_until_a_day_that_can_be_moved_and_no_untouched_form_records_a_verdict(w):
@@ -309,5 +350,5 @@ def test_a_ruling_on_inaction_names_the_decision_that_was_made_meanwhile(w):
     notified(appeal.case, kind=OutcomeKind.ABSENT, reason="作成していないため。")
     course.rule_appeal(appeal, ruled_on=ON, ruling=Ruling.INADMISSIBLE, reason="理由", **BY)
     ruling = drafted(again(appeal.case), LetterKind.RULING, ON)
-    assert f"{format_date(ON)}付けで" in text(ruling, "later")
+    assert f"{format_date(ON)}に「不存在」" in text(ruling, "later")
     assert "(3)" not in text(ruling, "appeal")

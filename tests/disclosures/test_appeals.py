@@ -318,7 +318,7 @@ def test_the_new_decision_starts_from_the_old_parts_and_shows_what_is_newly_disc
         '"', ""
     )
     defence = drafted(case, LetterKind.DEFENCE, appeal=filed(outcome, ON + 30 * DAY))
-    assert f"{format_date(ON + DAY)}付けの「部分開示」" in text(defence, "decision")
+    assert "に対する「部分開示」の決定（令和6年6月25日付け" in text(defence, "decision")
     assert text(defence, "reason") == "「同席者の姓」　法第78条第1項第2号　他の個人の情報であるため。"
 
 

@@ -14,14 +14,15 @@ from disclosures.decisions.services.documents import Found
 from disclosures.decisions.services.revisions import revise_outcome
 from disclosures.execution.services.returns import record_copy_return
 from disclosures.execution.services.third_parties import tell_third_party
-from disclosures.models import FeeSchedule
+from disclosures.letters.services.issues import set_day
+from disclosures.models import ExecutionPolicy, FeeSchedule
 from disclosures.statistics.breakdowns import breakdowns
 from dispatches.models import Mode
 from history.writing import SYSTEM
 from home.inbox import inbox_of
 from organization.models import Role
 from tests.disclosures.factories import PERSON, received, reference
-from tests.disclosures.letters import drafted, text
+from tests.disclosures.letters import drafted, edited, text
 from tests.disclosures.standing import again
 from tests.disclosures.steps import ON, TITLE, asked, documented, executed, heard, name_withheld, notified
 from tests.disclosures.test_desk import BLANKS, answered_request, office, press
@@ -124,10 +125,14 @@ def test_copies_that_are_asked_for_by_post_wait_for_the_money_and_are_then_a_tas
     assert "230円" in officer.step()
     assert "（申出は不要です）" not in officer.page().response.text
     notice = officer.printed("費用のお知らせ")
-    assert all(fold(words) in notice for words in (PERSON["name"], "120円", "110円", "230円", "窓口で納付"))
+    assert all(fold(words) in notice for words in (PERSON["name"], "120円", "110円", "230円", "窓口で納付", "問合せ先"))
+    assert "先に知らせてください" in officer.step()
+    assert officer.page().root.xpath("//a[contains(@class, 'btn')][.='費用のお知らせを印刷']")
     officer.let_pass(14)
     officer.record("費用が届いた", "費用の受領を登録")
     assert officer.home() == (["写しを送付する"], [])
+    receipt = officer.printed("領収書を印刷")
+    assert all(fold(words) in receipt for words in ("12枚", "うち送付の費用110円"))
     officer.let_pass(1)
     assert officer.press("写しの送付を登録").status == 422
     officer.record("写しの送付を登録", way="letter", retention_years="5")
@@ -135,6 +140,26 @@ def test_copies_that_are_asked_for_by_post_wait_for_the_money_and_are_then_a_tas
     days = [execution.application.applied_on, execution.paid_on, execution.executed_on]
     assert [(day - TODAY).days for day in days] == [0, 14, 15]
     assert (officer.chip(), officer.figures()) == ("終了", [1, 12, 230])
+    assert officer.printed("領収書を印刷") == receipt
+
+
+def test_the_making_of_copies_is_not_listed_after_their_posting(officer):
+    officer.case = documented(received(), Found(TITLE, 2, [name_withheld()]))
+    notified(officer.case, kind="partial", on=TODAY, decided_on=TODAY)
+    officer.record("方法や日の申出があった", "申出を登録", method="sending", postage="0", copy_cost="0")
+    assert all(words in officer.step() for words in ("写しの送付", "先に写しを作成", "原本を添付"))
+    assert "紙で作成するときは不要" not in officer.page().response.text
+
+
+def test_a_notice_that_leaves_late_still_leaves_time_for_the_post(officer):
+    officer.notify()
+    ExecutionPolicy.objects.get().store_as(SYSTEM, action="load_demo", first_day=3)
+    offer = f"・事務所で実施できる日　{format_date(ON + timedelta(3))}から{format_date(ON + timedelta(30))}まで"
+    letter = edited(drafted(again(notified().case), paper_day=ON), purpose="相談のため")
+    lines = [offer if "実施できる日" in line else line for line in text(letter, "execution").splitlines()]
+    letter = edited(letter, execution="\n".join(lines))
+    set_day(letter, ON + timedelta(4))
+    assert f"{format_date(ON + timedelta(7))}から" in text(letter, "execution")
 
 
 def test_copies_that_come_back_are_owed_again_and_paid_for_once(officer):

@@ -373,7 +373,7 @@ def test_who_wins_an_appeal_is_told_and_shown_before_the_request_is_closed(rulin
     paper = page(letter := issued(edited(letter, paper_day=day)))
     said = (
         f"保有個人情報{title}決定通知書",
-        "付けの裁決に基づき",
+        "にした裁決に基づき",
         "相談票",
         "利用目的",
         "送付に要する費用",

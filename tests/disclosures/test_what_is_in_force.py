@@ -96,7 +96,9 @@ def test_the_department_hears_of_the_appeal_and_both_pages_list_the_parts_in_for
 
     def listed():
         summary = browser(people[0]).get(case.get_absolute_url()).context["summary"]
-        pages = summary, browser(people[1]).get(referral.get_absolute_url()).text
+        ruling, answer = browser(people[1]).get(referral.get_absolute_url()).text.split("回答した日")
+        assert ("同席者の氏名" in answer, "同席者の姓" in answer) == (True, False)
+        pages = summary, ruling if case.appeals.get().ruled_on else answer
         (same,) = {
             tuple(one for one in ("同席者の氏名", "同席者の姓", "作成しないで") if one in page) for page in pages
         }

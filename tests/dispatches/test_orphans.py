@@ -73,7 +73,7 @@ def test_after_a_cancelled_full_disclosure_the_desk_prints_the_decision_that_was
             action, values = desk_form(clerk.get(case.get_absolute_url(), {"letter": partial.pk}))
             sending = {"sending": "now", "means": "letter", "sent_on": partial.paper_day}
             page = clerk.get(clerk.post(action, values | sending)["Location"])
-            assert "PDFを印刷して送付" in page.text
+            assert ("発出し、送付を登録しました" in page.text, "PDFを印刷して送付" in page.text) == (True, False)
             for shown in (page.text, clerk.get(case.get_absolute_url()).text):
                 offered = [reverse("print_letter", args=[case.pk, one.pk]) in shown for one in (partial, full)]
                 assert offered == [True, False]

@@ -6,11 +6,11 @@ import pytest
 from django.core import mail
 from playwright.sync_api import expect
 
-from disclosures.decisions.services.documents import Found
+from disclosures.decisions.services.documents import Found, Held
 from disclosures.models import DisclosureRequest, FeeSchedule
 from organization.models import Department
 from tests.disclosures.dump import whole_database
-from tests.disclosures.factories import SUBJECT, received, reference
+from tests.disclosures.factories import SUBJECT, ground, received, reference
 from tests.disclosures.steps import answered, asked, name_withheld
 from tests.dispatches.desk import TODAY, choose
 from tests.e2e import test_request_case as request
@@ -148,3 +148,24 @@ def test_a_returned_full_disclosure_becomes_a_partial_one_with_nothing_typed_twi
     notice = fold(text_of(downloaded(office, office.get_by_role("link", name="PDF出力", exact=True))))
     assert [words for words in ("部分開示", "8総第1号", WITHHELD, "8時30分から") if fold(words) not in notice] == []
     assert (case.letters.count(), case.outcomes.count()) == (1, 1)
+
+
+def test_the_decision_shows_what_it_asks_for_and_a_late_preview_keeps_what_was_typed(ward):
+    choose()
+    case = received(TODAY)
+    (referral,) = asked(case, Department.objects.get(name="健康推進課"), on=TODAY, due_on=TODAY)
+    answered(referral, Found(TITLE, 2, [Held(WITHHELD, "不開示情報に該当するため。", ground())]), on=TODAY)
+    page = ward.window("kokai-tanto")
+    page.goto(case.get_absolute_url())
+    expect(page.locator("#rows")).to_contain_text("「対象文書と開示しない部分の編集」で記載")
+    expect(page.locator("#found [name$=reason]").first).to_be_visible()
+    held = []
+    page.route(lambda url: "step=" in url, lambda route: held.append(route), times=1)
+    page.locator("[name=kind][value=partial]").check()
+    expect(page.locator("[name=absent_part]")).to_be_visible()
+    purpose = page.locator("[name^=text_purpose]")
+    purpose.fill("健康相談")
+    held[0].continue_()
+    expect(page.locator("#rows")).not_to_contain_text("決定は未選択です")
+    page.keyboard.type("のため")
+    expect(purpose).to_have_value("健康相談のため")

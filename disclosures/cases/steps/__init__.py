@@ -38,8 +38,9 @@ def steps_of(case: DisclosureRequest, may: Collection[str], today: date, *, comp
         *(recipients if is_ruled else []),
         *afterwards.closing(progress),
     ]
+    steps = handover.with_copies_in_sending(with_work_first(steps, today))
     count = OfficeDays().countdown
-    return [replace(step, count=count) if step.due else step for step in with_work_first(steps, today)]
+    return [replace(step, count=count) if step.due else step for step in steps]
 
 
 def steps_after_notice(case: DisclosureRequest, may: Collection[str], today: date) -> list[Step]:

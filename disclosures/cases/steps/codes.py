@@ -13,6 +13,7 @@ class StepCode(StrEnum):
     APPROVAL = "approval"
     DECIDED = "decided"
     NOTICE = "notice"
+    ORIGINALS = "originals"
     EXECUTE = "execute"
     SEND = "send"
     REFUND = "refund"

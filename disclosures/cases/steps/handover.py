@@ -4,6 +4,7 @@ from collections.abc import Iterator
 from dataclasses import replace
 
 from disclosures.appeals.decisions import first_told_on, in_force
+from disclosures.appeals.rules import overturns
 from disclosures.appeals.stays import is_contested
 from disclosures.cases.steps.codes import StepCode
 from disclosures.cases.steps.progress import Progress, day_text
@@ -13,10 +14,11 @@ from disclosures.execution.accounts import Account, accounts_of
 from disclosures.execution.plans import REVIEW_AFTER, Plan, Stage
 from disclosures.execution.services.executing import CONTESTED, earliest, why_not_executable
 from disclosures.kinds import RequestKind
-from disclosures.models import AT_THE_COUNTER, Method, PaymentKind
-from web.steps import Button, Link, Step
+from disclosures.models import AT_THE_COUNTER, Appeal, Execution, Method, PaymentKind
+from web.steps import Button, Link, Step, current
 
 _TITLE = "開示の実施"
+_RULED_TITLE = f"裁決に基づく{_TITLE}"
 _WAITS = {
     Stage.APPLICATION: RequestWait("請求者の申出を待っています", state="申出待ち", verb="申出のない請求者に連絡する"),
     Stage.VISIT: RequestWait("請求者の来庁を待っています", state="来庁待ち", verb="来庁のない請求者に連絡する"),
@@ -34,23 +36,51 @@ _OBJECTION = RequestWait(
 
 
 def execution(progress: Progress) -> Iterator[Step]:
-    """Yield a step for each decision that is yet to be carried out, or else one for all."""
+    """Yield a step for each handover before any ruling, and for each decision that is yet to be carried out."""
     case = progress.case
     if case.kind != RequestKind.DISCLOSURE:
         return
     shown = [row for row in progress.outcomes if row.kind in SHOWING and not case.lapsed_on and in_force(row).discloses]
-    delivered = [row for row in progress.rows("executions") if not row.returned_on]
+    yield from (_finished(_TITLE, row) for row in _delivered(progress) if not _rulings_before(progress, row))
     if plans := [plan for plan in progress.plans if not plan.follows_ruling]:
         yield from (_step(progress, _TITLE, plan) for plan in plans)
     elif (progress.is_open and not shown) or (not progress.is_closed and not all(map(first_told_on, shown))):
         yield Step(_TITLE, code=StepCode.EXECUTE, note="開示の決定を通知した後に実施します。")
-    elif delivered:
-        note = f"{day_text(delivered[-1].executed_on)}　{delivered[-1].get_method_display()}"
-        yield Step(_TITLE, done=True, note=note)
 
 
 def execution_after_ruling(progress: Progress) -> Iterator[Step]:
-    yield from (_step(progress, f"裁決に基づく{_TITLE}", plan) for plan in progress.plans if plan.follows_ruling)
+    if not progress.appeals:
+        return
+    for row in _delivered(progress):
+        if rulings := _rulings_before(progress, row):
+            yield _finished(_RULED_TITLE if any(map(overturns, rulings)) else _TITLE, row)
+    yield from (_step(progress, _RULED_TITLE, plan) for plan in progress.plans if plan.follows_ruling)
+
+
+def _delivered(progress: Progress) -> list[Execution]:
+    return [row for row in progress.rows("executions") if not row.returned_on]
+
+
+def _rulings_before(progress: Progress, row: Execution) -> list[Appeal]:
+    """A handover on the very day of the filing counts as made before the appeal."""
+    appeals = [appeal for appeal in progress.appeals if appeal.outcome_id in (None, row.outcome_id)]
+    ruled = [appeal for appeal in appeals if appeal.ruled_on and appeal.ruled_on <= row.executed_on]
+    return [appeal for appeal in ruled if appeal.filed_on < row.executed_on]
+
+
+def _finished(title: str, row: Execution) -> Step:
+    return Step(title, done=True, note=f"{day_text(row.executed_on)}　{row.get_method_display()}")
+
+
+def with_copies_in_sending(steps: list[Step]) -> list[Step]:
+    """Offer the originals within the posting: as a step of their own, they would be listed after it."""
+    posting = current(steps)
+    copies = next((step for step in steps if step.code == StepCode.ORIGINALS), None)
+    if not (posting and posting.code == StepCode.SEND and copies and copies.button):
+        return steps
+    links = [Link(copies.button.label, copies.button.url), *copies.links, *posting.links]
+    merged = replace(posting, note="先に写しを作成します。画面で墨塗りをするときは、原本を添付します。", links=links)
+    return [merged if step is posting else step for step in steps if step is not copies]
 
 
 def _with_query(links: list[Link], query: str) -> list[Link]:
@@ -77,8 +107,10 @@ def _step(progress: Progress, title: str, plan: Plan) -> Step:
         return replace(step, title=title, code=StepCode.SEND, links=links)
     until = None if plan.stage == Stage.RETURNED else plan.until
     wait = replace(_WAITS[plan.stage], until=until, facts=_facts(progress, plan), events=events[1:])
-    if plan.stage == Stage.PAYMENT and plan.unpaid:
-        step = replace(step, links=progress.links("費用のお知らせを印刷", "print_cost_notice", plan.outcome.pk))
+    if plan.stage == Stage.PAYMENT:
+        slip = progress.links("費用のお知らせを印刷", "print_cost_notice", plan.outcome.pk) if plan.unpaid else []
+        wait = replace(wait, heading="請求者に費用を知らせて、納付を待ちます", events=[*slip, *wait.events])
+        step = replace(step, note=step.note or "金額と納付方法をまだ知らせていないときは、先に知らせてください。")
     if plan.stage == Stage.APPLICATION and plan.apply_by and plan.apply_by < progress.today:
         note = step.note or f"申出の期限（{day_text(plan.apply_by)}）を経過しました。"
         step = replace(step, optional=is_appealed or not plan.follows_ruling, note=note)

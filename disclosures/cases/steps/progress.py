@@ -111,7 +111,7 @@ class Progress:
         if draft := self.letter(subject, LetterStatus.DRAFT):
             if draft.stage in UNDER_WAY:
                 return self._under_way(Step(title), draft, paper)
-            button = self.button(f"{paper}を確認して発出", "issue_letter", draft.pk)
+            button = self.button(f"{paper}の下書きを確認", "issue_letter", draft.pk)
             return replace(step, note="下書きを作成済みです。", button=button, paper=draft)
         if "draft_letter" not in self.may:
             return step

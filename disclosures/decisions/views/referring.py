@@ -143,12 +143,14 @@ def _context(request: HttpRequest, referral: Referral) -> dict:
     texts = {name: opened(referral, name, reads=reads) for name in ("question", "opinion", "return_reason")}
     case = referral.case
     identifies = services.may_identify(referral) and rules.may_on(request.user, "identify_person", referral)
+    shown = documents_shown(case, referral.documents.standing(), reads=reads, user=request.user)
     return {
         "look_form": LookForm(auto_id="id_look_%s", initial={"purpose": "対象文書の検索"}) if identifies else None,
         "referral": referral,
         "subject": present_subject(case) if reads and not case.erased_on else opened(case, "subject", reads=reads),
         "appeals": related_rows.standing(case, "appeals"),
         "texts": texts,
-        "documents": documents_shown(referral.case, referral.documents.standing(), reads=reads, user=request.user),
+        "documents": [document.before_ruling or document for document in shown],
+        "ruled_documents": [document for document in shown if document.before_ruling],
         "may_see_course": rules.may(request.user, "view_request_outcome"),
     }

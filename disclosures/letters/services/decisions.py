@@ -20,6 +20,7 @@ from disclosures.cases.services.entries import write
 from disclosures.cases.services.rows import locked
 from disclosures.decisions.services.drafts import is_changeable, make_decision, return_to_draft
 from disclosures.letters import carrying, drafting, waiting
+from disclosures.letters.defaults import first_visit_day
 from disclosures.letters.services.companions import companions_dated
 from disclosures.letters.services.drafts import compose, move_day, open_offer
 from disclosures.letters.services.texts import seal_words, words_of
@@ -183,7 +184,7 @@ def decide_with(letter: Letter, day: date, on: date, actor: Actor, *, follows_ap
     if not letter.appeal and (fact := words.get(carrying.FACTS, {}).get("decided_on")):
         fact[1] = format_date(day)
     move_day(letter, words, max(day, dated_on))
-    open_offer(words, dated_on, max(letter.paper_day, waiting.first_day(letter) or date.min))
+    open_offer(words, dated_on, max(first_visit_day(letter, words, dated_on), waiting.first_day(letter) or date.min))
     seal_words(letter, words)
     letter.lock += 1
     letter.save_as(actor, action=DATING)

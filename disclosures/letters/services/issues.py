@@ -14,6 +14,7 @@ from disclosures.cases.services.rows import WrongDay, require_day
 from disclosures.deadlines.notices import ACTS, is_of_earlier_term
 from disclosures.decisions.services.transfers import require_transferred
 from disclosures.letters import drafting, sendings, sources
+from disclosures.letters.defaults import first_visit_day
 from disclosures.letters.gaps import gaps_of, why_outdated
 from disclosures.letters.naming import telling
 from disclosures.letters.services.decisions import decide_with
@@ -87,7 +88,7 @@ def set_day(letter: Letter, day: date) -> None:
         sources.keep_periods(words, drafted_on)
     letter.paper_day = drafted_on
     move_day(letter, words, day)
-    open_offer(words, drafted_on, day)
+    open_offer(words, drafted_on, first_visit_day(letter, words, drafted_on))
     drafting.layout_of(letter)
     if letter.kind in ACTS:  # their days are mended in the request, not in the editor
         sendings.require_timely(letter, words, day)

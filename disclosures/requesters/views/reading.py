@@ -47,6 +47,7 @@ class ShownDocument:
     url: str = ""  # of its originals, for who may open them
     has_originals: bool = False
     note: str = ""  # what a ruling or a withdrawal has made of it
+    before_ruling: "ShownDocument | None" = None
 
 
 def documents_shown(
@@ -75,7 +76,7 @@ def _ruled(shown: ShownDocument, parts: Iterable[Part], note: str, *, reads: boo
         ShownPart(one.part if reads else "", one.reason if reads else "", one.ground.article if one.ground else "")
         for one in parts
     ]
-    return replace(shown, withheld=withheld, note=note)
+    return replace(shown, withheld=withheld, note=note, before_ruling=shown)
 
 
 def _part(row: Withholding, *, reads: bool) -> ShownPart:

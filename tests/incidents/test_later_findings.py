@@ -138,5 +138,5 @@ def test_the_history_invents_no_reason_and_names_the_laws(officer):
     store_facts(drafted(incident, FINAL, "act", TODAY), {"cause": "確認不足"}, on=TODAY, actor=officer)
     Incident.objects.get(cause="確認不足").store_as(SYSTEM, action="load_demo", closed_under="act,mynumber")
     history = DeskUser(officer).client.get(tab_url(incident, "history"))
-    assert {entry.reason for entry in history.context["entries"] if entry.action == "edit_incident"} == {""}
+    assert {entry.typed_reason for entry in history.context["entries"] if entry.action == "edit_incident"} == {""}
     assert "第68条第1項、番号法第29条の4第1項" in history.text

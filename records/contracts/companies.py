@@ -11,6 +11,7 @@ from datetime import date
 from difflib import SequenceMatcher
 from functools import cached_property
 from itertools import pairwise
+from typing import cast
 
 from django.db.models import Exists, OuterRef
 from django.utils import timezone
@@ -149,7 +150,7 @@ def last_of_company(record: OutsourcingVersion) -> OutsourcingVersion:
 
 def last_of_former_company(record: OutsourcingVersion) -> OutsourcingVersion | None:
     """Return the last version of the company from which `record` takes the contract over."""
-    replaced = record.replaces
+    replaced = cast(OutsourcingVersion | None, record.replaces)
     if replaced is None or (replaced.partner_name == record.partner_name and not replaced.is_superseded):
         return None
     periods = pairwise(periods_of(record.outsourcing_id))

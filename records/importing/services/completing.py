@@ -77,7 +77,7 @@ def _incomplete(kind: RecordKind, today: date) -> QuerySet:
         Q((field.name, None if field.is_relation else [] if isinstance(field, JSONField) else "")) for field in fields
     )
     lacking = kind.model.objects.filter(reduce(or_, empty), valid_from__isnull=False, is_superseded=False).order_by()
-    lasting = lacking.exclude(valid_to__lte=today)
+    lasting: QuerySet = lacking.exclude(valid_to__lte=today)
     if kind is OUTSOURCING:  # a renewal repeats the blanks
         return lacking.filter(Exists(lasting.filter(outsourcing=OuterRef("outsourcing"))))
     return lasting

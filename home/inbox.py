@@ -82,7 +82,7 @@ class Inbox(NamedTuple):
         return {page: count for page, count in counts.items() if page} | {"home": self.own.total}
 
 
-_MEMOS: dict[str, Memo[Inbox]] = defaultdict(lambda: Memo(room=USERS_A_DAY))
+_MEMOS: dict[str, Memo[Inbox]] = defaultdict(lambda: Memo(ignoring=queries.IGNORED_TABLES, room=USERS_A_DAY))
 
 
 def inbox_of(user: User, day: date, room: int = ROWS) -> Inbox:

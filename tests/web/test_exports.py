@@ -1,6 +1,7 @@
 """書き出し: every list gives away exactly what it shows, in the order and under the headings of its page."""
 
 import re
+from datetime import timedelta
 from html.parser import HTMLParser
 from urllib.parse import urlencode
 
@@ -13,7 +14,7 @@ from bench import rows
 from bench.pages import rows_a_page
 from bench.timing import statements
 from bench.visitors import Visitor
-from common import exporting, fiscal_year
+from common import exporting, fiscal_year, wareki
 from common.tables.reading import read_table
 from disposal.services.drawing_up import draw_up_disposal
 from organization.models import Role, User
@@ -54,6 +55,7 @@ OFFICE_ONLY = {
 STEPS = {"操作", ""}
 STATEMENTS = 7
 RELEASED = {"効力発生日": "効力の始まった日", "手続区分": "経路"}
+DAYS_AFTER = {"存続の最終日": "廃止日", "担当の最終日": "終了日"}
 
 pytestmark = pytest.mark.django_db
 
@@ -110,8 +112,19 @@ def exported(visitor, url, kind):
 
 
 def as_released(table):
-    """The page's table with the headings that files have always had."""
-    return [[RELEASED.get(heading, heading) for heading in table[0]], *table[1:]]
+    """Return the page's table with the headings that files have always had, and the day after each last day."""
+    headings, *lines = table
+    released = [[(RELEASED | DAYS_AFTER).get(heading, heading) for heading in headings]]
+    for line in lines:
+        cells = zip(headings, line, strict=True)
+        released.append([day_after(text) if text and heading in DAYS_AFTER else text for heading, text in cells])
+    return released
+
+
+def day_after(text):
+    day = wareki.parse(text).start
+    style = next(style for style in wareki.STYLES if wareki.format_date(day, style) == text)
+    return wareki.format_date(day + timedelta(days=1), style)
 
 
 @pytest.fixture(scope="module")

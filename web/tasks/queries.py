@@ -12,6 +12,7 @@ from django.db.models import Count, OuterRef, Q, QuerySet, Subquery, Value
 from django.utils import timezone
 
 from common import municipality
+from history.casekeys import CaseKey
 from history.memo import Memo, Probes
 from organization import rules
 from organization.models import User
@@ -19,7 +20,9 @@ from web.tasks.registry import sources_for
 from web.tasks.sources import USERS_A_DAY, Due, Task, TaskSource
 
 T = TypeVar("T")
-_MEMOS: dict[str, Memo[Any]] = defaultdict(lambda: Memo(room=USERS_A_DAY))
+# A key has no history, but its erasure is also written to its case, which outdates the kept tasks.
+IGNORED_TABLES = [CaseKey._meta.db_table]
+_MEMOS: dict[str, Memo[Any]] = defaultdict(lambda: Memo(ignoring=IGNORED_TABLES, room=USERS_A_DAY))
 _TOTALS: Memo[dict[Hashable, int]] = Memo(room=USERS_A_DAY)
 _ANSWERS = Probes(room=USERS_A_DAY)
 _PROBES: Memo[dict[Hashable, QuerySet]] = Memo()  # putting them together takes as long as asking them

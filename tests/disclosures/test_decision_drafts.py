@@ -49,7 +49,16 @@ from tests.disclosures.steps import (
     name_withheld,
     notified,
 )
-from tests.disclosures.test_desk import BLANKS, SUBMIT, answered_request, named, office, press
+from tests.disclosures.test_desk import (
+    BLANKS,
+    HANDED_OVER,
+    SUBMIT,
+    answered_request,
+    handover_url,
+    named,
+    office,
+    press,
+)
 from tests.disclosures.test_law_requests import ruled
 from tests.dispatches import desk as papers
 from tests.dispatches.desk import TODAY, browser, choose, dispatch_of, groups
@@ -119,7 +128,8 @@ def test_a_returned_full_disclosure_is_changed_in_place_and_one_letter_leaves_as
     assert sheet(preview.text) == sheet(LETTERS.page(issued, {}))
     assert (case.outcomes.count(), counted(case)) == (1, [("partial", TODAY)])
     assert reverse("print_letter", args=[case.pk, issued.pk]) in desk.clerk.get(case.get_absolute_url()).text
-    assert press(desk.clerk, case, retention_years="5").status_code == 303
+    handover = desk.clerk.get(handover_url(desk.clerk, case))
+    assert press(desk.clerk, handover, **HANDED_OVER).status_code == 303
 
 
 @pytest.mark.parametrize("mode", [Mode.IN_APPLICATION, Mode.RECORDED])

@@ -144,7 +144,7 @@ def test_an_appeal_won_on_the_day_of_the_closing_still_asks_for_the_new_decision
     assert [one.url for one in groups(people[0])["appeals"].rows] == [case.get_absolute_url()]
     steps = {one.title: one for one in steps_of(again(case), RULES, ON)}
     form = browser(people[0]).get(steps["裁決に基づく決定"].button.url).context["form"]
-    assert form["kind"].value() == OutcomeKind.PARTIAL  # the only one that is allowed
+    assert not form["kind"].value()  # a verdict is asked for, also where only one is allowed
 
 
 def test_the_notice_after_a_ruling_keeps_the_purpose_of_the_first(people):

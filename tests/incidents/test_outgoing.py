@@ -39,6 +39,7 @@ from tests.organization.factories import DepartmentFactory, OrganFactory, person
 from tests.printing.papers import fold, pages_of
 from tests.seeds import seed_layouts
 from tests.wards import shared
+from tests.writes import rolled_back
 from web.sheets import sheet_html
 
 pytestmark = pytest.mark.django_db
@@ -146,8 +147,14 @@ def test_papers_cite_by_official_titles_and_one_with_the_short_names_is_not_behi
 
 def test_the_contact_of_a_report_never_stands_on_a_page_alone():
     incident = answered(known(has_my_number=True), KNOWN, mynumber_2="yes", mynumber_4="yes")
-    report = issued(complete(drafted(incident, PROMPT, "mynumber")))
-    _first, last = map(fold, pages_of(content_of(report.file)))
+    draft = complete(drafted(incident, PROMPT, "mynumber"))
+    for lines in range(2, 20):  # until it just spills
+        with rolled_back(lines):
+            report = issued(edited(draft, cause="原因の行\n" * lines))
+            printed = pages_of(content_of(report.file))
+        if len(printed) > 1:
+            break
+    _first, last = map(fold, printed)
     assert_in_order(last, "九その他", "問合せ先", "6練総情第12号")
 
 

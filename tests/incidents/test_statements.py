@@ -450,7 +450,7 @@ class TestADraftForTheCouncil:
         assert office.get(reverse("view_statement", args=[other.pk, statement.pk])).status_code == 404
 
     def test_what_did_not_go_out_says_so_on_every_page_of_paper_and_on_the_screen(self, office, statement):
-        statement = edited(statement, overview="概要の行\n" * 45)
+        statement = edited(statement, overview="概要の行\n" * 60)
         printed = pages_of(office.get(page("print_statement", statement)).content)
         assert len(printed) > 1
         assert all("下書き" in words for words in printed)

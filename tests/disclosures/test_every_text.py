@@ -20,6 +20,7 @@ from disclosures.cases.sheets import erasure
 from disclosures.models import (
     AppealEvent,
     AppealParty,
+    Application,
     CaseNote,
     Copy,
     DisclosureRequest,
@@ -31,6 +32,7 @@ from disclosures.models import (
     NewWithholding,
     Original,
     OriginalPage,
+    Payment,
     RecipientNotice,
     RedactionEdit,
     RequestCorrection,
@@ -86,6 +88,8 @@ def a_full_request():
     row_of(case, AppealParty, {"name": "参加　四郎"}, appeal=found.appeal, role="participant", joined_on=ON)
     row_of(case, AppealEvent, {"note": "反論"}, appeal=found.appeal, kind="rebuttal", happened_on=ON)
     row_of(case, NewWithholding, {"part": "氏名", "reason": "理由"}, appeal=found.appeal)
+    row_of(case, Application, outcome=found.refused, applied_on=ON, method="copy")
+    row_of(case, Payment, outcome=found.refused, kind="received", amount=10, paid_on=ON)
     letters.drafted(again(case), outcome=found.refused)
     _blacked_out(again(case))
     row_of(case, Erasure, texts=0, digest="0")

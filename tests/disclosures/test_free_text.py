@@ -46,6 +46,7 @@ from tests.reverses.running import clock
 from tests.reverses.tables import disclosure_requests as at
 from tests.reverses.tables.disclosure_requests import DUE, RECEIVED_ON, YESTERDAY
 from tests.reverses.ward import DAY, build_ward
+from tests.tasks.driving import build
 from tests.writes import rolled_back
 
 BODY = "the name of a public body, not a note; the certificate says that it remains"
@@ -302,8 +303,8 @@ class Walker:
                     self.open(w, *rest)
         for state in dict.fromkeys(one[0].path[depth] for one in walks if len(one[0].path) > depth):
             with rolled_back([one[1] for one in walks if state in one[0].path]):
-                state.build(own := copy(w))
-                end_transaction()
+                own = copy(w)
+                build(state, own)
                 indexing.complete()
                 for row in vars(own).values():
                     getattr(row, "refresh_from_db", lambda: None)()

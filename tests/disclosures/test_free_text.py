@@ -352,7 +352,7 @@ class Walker:
         given = {}
         for one in form.xpath(".//input[@type='radio' or @name='codes'][not(@disabled)] | .//option[@value!='']"):
             box = next(one.iterancestors("select"), one)
-            is_due = box is one or box.get("required") is not None or box.name.endswith("ground")
+            is_due = box is one or box.get("required") is not None or box.name.endswith(("ground", "means"))
             if typed.get(box.name) is FIRST or (is_due and not any(values.get(box.name, ()))):
                 given.setdefault(box.name, one.get("value"))
         for box in form.xpath(_BOXES):

@@ -11,6 +11,7 @@ from django.urls import reverse
 from playwright.sync_api import expect
 
 from disclosures.cases.services.closing import close_request
+from disclosures.decisions.services.deciding import Scope, decide_request
 from disclosures.decisions.services.documents import Found
 from disclosures.letters.services import issue_letter
 from disclosures.models import ExecutionPolicy, FeeSchedule, OutcomeKind
@@ -19,7 +20,7 @@ from organization.models import Department
 from tests.disclosures.factories import received, reference
 from tests.disclosures.letters import drafted, edited
 from tests.disclosures.standing import again
-from tests.disclosures.steps import answered, asked, decided, executed, name_withheld
+from tests.disclosures.steps import answered, asked, executed, name_withheld
 from tests.dispatches.desk import TODAY, choose
 from tests.e2e import test_request_case as request
 from tests.e2e.filing import field, task_row
@@ -46,7 +47,8 @@ def closed_request():
     case = received(TODAY, person={"name": "見本　あきら"}, values={"wished_method": "copy"})
     (referral,) = asked(case, Department.objects.get(name="健康推進課"), on=TODAY, due_on=TODAY)
     answered(referral, Found(request.TITLE, 2, [name_withheld(OPENED), name_withheld(KEPT)]), on=TODAY)
-    outcome = decided(again(case), kind=OutcomeKind.PARTIAL, decided_on=TODAY, on=TODAY)
+    decision = {"kind": OutcomeKind.PARTIAL, "scope": Scope(is_as_wished=True), "reason": "", "decided_on": TODAY}
+    outcome = decide_request(again(case), on=TODAY, actor=SYSTEM, **decision)
     letter = edited(drafted(again(case), paper_day=TODAY), purpose="健康相談に応じるため（見本）")
     issue_letter(letter, lock=letter.lock, on=TODAY, actor=SYSTEM)
     executed(outcome, on=TODAY, fee=0)
@@ -65,6 +67,13 @@ def test_a_partly_allowed_appeal_takes_48_screens_and_names_the_opened_part_once
     def visit(walk):
         walk.page.goto("/")
         follow(task_row(walk.page, case.number).get_by_role("link").last)
+
+    def visit_wait(words):
+        office.goto("/")
+        office.locator(".awaited > summary").click()
+        awaited = office.locator(".awaited li").filter(has_text=case.number)
+        expect(awaited).to_contain_text(words)
+        follow(awaited.get_by_role("link"))
 
     def send(*titles):
         """The papers are written, approved together and issued; the desk then shows the next step."""
@@ -116,11 +125,7 @@ def test_a_partly_allowed_appeal_takes_48_screens_and_names_the_opened_part_once
     clerk.next("反論書を受け付けた")
     send("諮問書", "諮問について")
 
-    office.goto("/")
-    office.locator(".awaited > summary").click()
-    awaited = office.locator(".awaited li").filter(has_text=case.number)
-    expect(awaited).to_contain_text("審査会の答申を待っています")
-    follow(awaited.get_by_role("link"))
+    visit_wait("審査会の答申を待っています")
     picture(office, "2-wait")
     clerk.next("答申が届いた")
     field(office, "答申番号").fill("答申第12号")
@@ -135,7 +140,7 @@ def test_a_partly_allowed_appeal_takes_48_screens_and_names_the_opened_part_once
     clerk.next("裁決の内容を保存")
     send("裁決書", "部分開示")
 
-    visit(clerk)
+    visit_wait("待っています")
     picture(office, "7-execution")
     request.hand_out(office)
     assert clerk.loads + head.loads <= 48, [clerk.visited, head.visited]

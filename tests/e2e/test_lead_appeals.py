@@ -11,7 +11,7 @@ from django.urls import reverse
 from playwright.sync_api import expect
 
 from disclosures.cases.services.closing import close_request
-from disclosures.decisions.services.deciding import Scope, decide_request
+from disclosures.decisions.services.deciding import Particulars
 from disclosures.decisions.services.documents import Found
 from disclosures.letters.services import issue_letter
 from disclosures.models import ExecutionPolicy, FeeSchedule, OutcomeKind
@@ -20,7 +20,7 @@ from organization.models import Department
 from tests.disclosures.factories import received, reference
 from tests.disclosures.letters import drafted, edited
 from tests.disclosures.standing import again
-from tests.disclosures.steps import answered, asked, executed, name_withheld
+from tests.disclosures.steps import answered, asked, decided, executed, name_withheld
 from tests.dispatches.desk import TODAY, choose
 from tests.e2e import test_request_case as request
 from tests.e2e.filing import field, task_row
@@ -47,8 +47,8 @@ def closed_request():
     case = received(TODAY, person={"name": "見本　あきら"}, values={"wished_method": "copy"})
     (referral,) = asked(case, Department.objects.get(name="健康推進課"), on=TODAY, due_on=TODAY)
     answered(referral, Found(request.TITLE, 2, [name_withheld(OPENED), name_withheld(KEPT)]), on=TODAY)
-    decision = {"kind": OutcomeKind.PARTIAL, "scope": Scope(is_as_wished=True), "reason": "", "decided_on": TODAY}
-    outcome = decide_request(again(case), on=TODAY, actor=SYSTEM, **decision)
+    as_wished = Particulars(is_as_wished=True)
+    outcome = decided(again(case), kind=OutcomeKind.PARTIAL, particulars=as_wished, decided_on=TODAY, on=TODAY)
     letter = edited(drafted(again(case), paper_day=TODAY), purpose="健康相談に応じるため（見本）")
     issue_letter(letter, lock=letter.lock, on=TODAY, actor=SYSTEM)
     executed(outcome, on=TODAY, fee=0)

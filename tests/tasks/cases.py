@@ -160,7 +160,7 @@ COUNCILS = [
     Case("councils.Candidates", councils.meeting, "secretary", press=["次第に追加"]),
     Case("councils.Candidates", to_be_reported, "secretary", press=["次第に追加"]),
     Case("councils.Candidates", councils.term, "secretary", press=["次第に追加"], presses=4),
-    Case("councils.MeetingsAhead", councils.all_present, "secretary", typed={"result": "reported"}, presses=4),
+    Case("councils.MeetingsAhead", councils.all_present, "secretary", typed={"result": Result.CONTINUED}, presses=4),
     Case("councils.MinutesToWrite", councils.minutes_drafted, "secretary"),
     Case("councils.MinutesToReview", councils.sent, "office"),
     Case("councils.MinutesToWrite", councils.settled, "secretary"),

@@ -215,7 +215,7 @@ class Sheets(Timeline):
             if self.kind is OUTSOURCING and sheet.is_change:
                 yield (
                     "取りやめだけでは、前の契約の終了は登録されません。"
-                    "委託をやめる場合は、受理の後に、年度更新で「終了」を選択するか、終了の案件を作成してください。"
+                    "委託を続けない場合は、受理の後に、年度更新で「終了」を選択するか、終了の案件を作成してください。"
                 )
             return
         if on is None and sheet.status in WAITING:

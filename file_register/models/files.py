@@ -13,7 +13,7 @@ from history.models import TrackedModel
 from history.versions import VersionModel, VersionQuerySet
 from organization.models import Department
 from organization.scoping import DepartmentScoped
-from registry.models import Activity, ActivityVersion, FiledVersion, OfVersion
+from registry.models import Activity, ActivityVersion, CustomField, FiledVersion, OfVersion
 
 
 class PersonalFile(DepartmentScoped, TrackedModel):
@@ -69,6 +69,7 @@ class PersonalFileVersion(DepartmentScoped, FiledVersion):
     items of the 単票 in their order (domain §3.2), which hold the old four under the same columns.
     """
 
+    REGISTER = CustomField.Register.FILE
     CODE_LISTS = {"exclusions": dict(EXCLUSION_CHOICES), "withheld_parts": dict(WithheldPart.choices)}
 
     file = models.ForeignKey(PersonalFile, models.PROTECT, related_name="versions", verbose_name="個人情報ファイル")

@@ -16,6 +16,7 @@ from registry.models.activities import (
     OfVersion,
     with_forms,
 )
+from registry.models.custom_fields import CustomField
 from registry.models.dismissals import Dismissal
 from registry.models.entry_updates import EntryUpdate
 from registry.models.plan_changes import PlanChange
@@ -33,6 +34,7 @@ __all__ = [
     "ActivityVersion",
     "CollectingForm",
     "Collection",
+    "CustomField",
     "Dismissal",
     "EntryUpdate",
     "FiledVersion",

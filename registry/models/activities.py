@@ -2,7 +2,7 @@
 
 from collections.abc import Iterable
 from datetime import date
-from typing import Self
+from typing import ClassVar, Self
 
 from django.core.exceptions import ValidationError
 from django.db import models
@@ -20,6 +20,7 @@ from history.versions import VersionModel, VersionQuerySet, in_force_on
 from organization.models import Department
 from organization.scoping import DepartmentScoped
 from registry.kinds import ItemKind
+from registry.models.custom_fields import CustomField, CustomValuesField
 
 
 class ActivityStatus(models.TextChoices):
@@ -40,6 +41,9 @@ UNDECIDED = [ActivityStatus.DRAFT, *HANDED_ON]
 class FiledVersion(VersionModel):
     """A version of either register. With `ends_on` it asks for 廃止: it takes the same steps, and is never in force."""
 
+    REGISTER: ClassVar[str]  # as a custom field names it
+
+    custom_values = CustomValuesField("独自項目", default=dict, blank=True, editable=False)
     ends_on = models.DateField("廃止の希望日", null=True, blank=True, editable=False)
     end_reason = models.TextField("廃止を申請する理由", blank=True, default="", editable=False)
     starts_on = models.DateField("変更の希望日", null=True, blank=True, editable=False)
@@ -168,6 +172,7 @@ class ActivityVersion(DepartmentScoped, FiledVersion):
 
     first_registered_on: date | None  # with_first_registered_on
 
+    REGISTER = CustomField.Register.ACTIVITY
     CODE_LISTS = {
         "item_kinds": {kind.value: kind.short for kind in ItemKind},
         "collected_from": dict(Collection.choices),

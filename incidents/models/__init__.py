@@ -16,6 +16,7 @@ from incidents.models.departments import IncidentDepartment, Part
 from incidents.models.duties import DutyAnswer, DutyReply, LeakPolicy, PublicationPolicy, ResponsePolicy
 from incidents.models.incidents import Incident
 from incidents.models.kinds import CauseCode, IncidentKind
+from incidents.models.postings import ReleasePosting
 from incidents.models.quantities import Certainty, Counted, Quantity
 from incidents.models.spreading import Spread, SpreadAnswer, SpreadReply, SpreadStatus
 from incidents.models.statements import (
@@ -59,6 +60,7 @@ __all__ = [
     "Reach",
     "Recipient",
     "Recovery",
+    "ReleasePosting",
     "ResponsePolicy",
     "SecondaryDamage",
     "Spread",

@@ -36,8 +36,8 @@ class HomeConfig(AppConfig):
         housekeeping.register(exposures.queue_review, "配布・公表済みファイルの点検")
         # At night too, for the daily mail; and the legal ones by themselves, which no other source's fault may stop.
         nightly.register(lambda now: reminders.send_all(localdate(now)), "要対応の通知（夜間）")
-        hourly.register(hourly.giving_way(reminders.send_hourly), "要対応の通知")
-        hourly.register(hourly.giving_way(reminders.send_legal), "法定の期限の通知")
+        hourly.register(hourly.giving_way(reminders.send_hourly), "要対応の通知", at_start=False)
+        hourly.register(hourly.giving_way(reminders.send_legal), "法定の期限の通知", at_start=False)
         hourly.register(comparison.compare_all, "利用者と認証基盤の照合")
         rows_written.connect(follow_ward, sender=Ward)
         # The signal is sent only for applications with models.

@@ -23,9 +23,12 @@ def do_night(**kwargs: object) -> None:
 
 
 @receiver(hour_due)
-def do_hour(**kwargs: object) -> None:
+def do_hour(is_start: bool = False, **kwargs: object) -> None:
     """Run the hourly work."""
-    hourly.run(timezone.now())
+    if is_start:
+        hourly.run_at_start(timezone.now())
+    else:
+        hourly.run(timezone.now())
 
 
 @receiver(chore_due)

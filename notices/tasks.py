@@ -34,9 +34,9 @@ def run_nightly() -> None:
 
 
 @task()
-def run_hourly() -> None:
+def run_hourly(is_start: bool = False) -> None:
     """毎時の確認."""
-    hour_due.send(sender=None)
+    hour_due.send(sender=None, is_start=is_start)
 
 
 @task()

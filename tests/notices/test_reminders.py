@@ -203,6 +203,26 @@ def test_the_hourly_round_lets_a_waiting_mail_go_first_and_then_goes_on(night, s
     assert [len(notices(one, "新しい要対応")) for one in officers] == [1, 1]
 
 
+def test_a_restart_neither_runs_the_round_nor_puts_it_off(night, settings):
+    settings.WATCH_OPERATION = True
+    officer = person(Role.OFFICE)
+    night(MONDAY)
+    submitted_activity(DepartmentFactory())
+    Notice.objects.all().delete()
+
+    def start_worker(day):
+        hourly.plan_start(timezone.now())
+        for entry in DBTaskResult.objects.ready().filter(task_path=run_hourly.module_path):
+            entry.delete()
+            run_hourly.call(**entry.args_kwargs["kwargs"])
+
+    night(MONDAY, start_worker, hour=8)
+    night(MONDAY, start_worker, hour=8)
+    assert notices(officer, "新しい要対応") == []
+    night(MONDAY, start_worker, hour=9)
+    assert len(notices(officer, "新しい要対応")) == 1
+
+
 def test_after_an_upgrade_only_legal_deadlines_still_ahead_are_sent_whatever_led_to_their_page(night):
     night(MONDAY)
     officer = person(Role.OFFICE)

@@ -43,9 +43,11 @@ class Command(db_worker.Command):
         signal.signal(signal.SIGTERM, shutdown.stop)  # until the library's worker listens itself
         with signs().of_worker(), _on_these_tables():
             housekeeping.tidy(timezone.now())
-            if not options["batch"]:
+            if options["batch"]:
+                hourly.plan(timezone.now())
+            else:
                 nightly.plan(timezone.now())
-            hourly.plan(timezone.now())
+                hourly.plan_start(timezone.now())
             super().handle(*args, **options)
 
 

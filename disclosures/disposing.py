@@ -7,6 +7,7 @@ from disclosures.cases.open_points import anything_open
 from disclosures.cases.services import erasing
 from disclosures.models import DisclosureRequest, Erasure, RequestStatus
 from disclosures.models.requests import DISPOSAL_KIND
+from disclosures.requesters.services import trail_texts
 from disposal import kinds
 from disposal.kinds import Finished
 from files import issued
@@ -23,6 +24,7 @@ def register_requests() -> None:
             model=DisclosureRequest,
             finished=_finished,
             has_own_years=True,
+            prepare=trail_texts.read_ahead,
             erase=_erase,
             remains=lambda pk: Erasure.objects.get(case=pk).remains,
             erased_files=lambda pk: issued.files_under(DisclosureRequest.objects.get(pk=pk).key),

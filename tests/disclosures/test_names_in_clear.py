@@ -5,15 +5,18 @@ from urllib.parse import urlencode
 
 import pytest
 from django.core.exceptions import ValidationError
+from django.db import connection
+from django.test.utils import CaptureQueriesContext
 from django.urls import reverse
 
 from audits.trail import indexing
 from disclosures.cases.services.entries import remove_row
 from disclosures.cases.services.erasing import erase_request
 from disclosures.models import Look, RecipientNotice
-from disclosures.requesters.services.names import names_somebody, pattern_of, refuse_names
+from disclosures.requesters.services.names import left_in_trail, names_somebody, pattern_of, refuse_names
 from disclosures.requesters.services.people import look_at_requester, unlock_requester
 from history import verifying
+from history.links import Link
 from history.writing import SYSTEM
 from organization.models import Role, SavedList
 from organization.saved_lists import save_list
@@ -24,6 +27,7 @@ from tests.disclosures.steps import heard
 from tests.ending import end_transaction
 from tests.incidents.pages import signed_in
 from tests.organization.factories import person
+from tests.writes import rolled_back
 
 pytestmark = [pytest.mark.django_db, pytest.mark.quick]
 TAKAHASHI = {
@@ -121,3 +125,27 @@ def test_the_record_says_what_stays_in_the_request_and_anywhere_else_in_the_trai
     own, elsewhere = erased(case).remains.split("。")
     assert own.startswith("「目的」に入力された氏名等は")
     assert elsewhere.startswith("請求者等の氏名、電話番号と一致する記載が、履歴")
+
+
+def test_an_erasure_reads_no_earlier_link_inside_its_transaction():
+    case = closed()
+    end_transaction()
+    last = Link.objects.latest("sequence").sequence
+    with CaptureQueriesContext(connection) as captured:
+        erase_request(case, on=date(2031, 4, 1), actor=SYSTEM)
+    queries = [query["sql"] for query in captured]
+    begin = next(index for index, sql in enumerate(queries) if sql.startswith("SAVEPOINT"))
+    (reading,) = [sql for sql in queries[begin:] if '"history_link"."content"' in sql]
+    assert f'"sequence" > {last} ' in reading
+
+
+def test_what_was_read_of_the_trail_follows_new_links_and_a_restored_trail():
+    case = received(person=TAKAHASHI)
+    other = received()
+    end_transaction()
+    assert left_in_trail(case) == []
+    for text, found in (("高橋 竜之介", ["氏名"]), ("連絡先 03-3993-1234", ["電話番号"])):
+        with rolled_back(text):
+            row_of(other, RecipientNotice, name=text)
+            end_transaction()
+            assert left_in_trail(case) == found

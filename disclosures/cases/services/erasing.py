@@ -18,7 +18,7 @@ from disclosures.cases.services.rows import locked
 from disclosures.models import DisclosureRequest, Erasure
 from disclosures.models.requests import DISPOSAL_KIND, AboutRequest
 from disclosures.redaction import storage
-from disclosures.requesters.services import names
+from disclosures.requesters.services import names, trail_texts
 from disclosures.requesters.services.spellings import Parts
 from disposal.models import DisposalItem
 from files import issued
@@ -49,9 +49,14 @@ def erasable_from(case: DisclosureRequest) -> date | None:
     return fiscal_year.first_day(fiscal_year.kept_until(case.closed_on, case.retention_years))
 
 
-@transaction.atomic
 def erase_request(case: DisclosureRequest, *, on: date, actor: Actor) -> DisclosureRequest:
     """請求の消去 on the day `on`; for good. Raises AlreadyErased, StillKept, NotFinished (a complaint came since)."""
+    trail_texts.read_ahead()  # on SQLite nobody else can write during the transaction
+    return _erase_request(case, on, actor)
+
+
+@transaction.atomic
+def _erase_request(case: DisclosureRequest, on: date, actor: Actor) -> DisclosureRequest:
     case = locked(case, actor, "erase_request")
     extended = DisposalItem.objects.kept_longer(fiscal_year.of(on)).filter(kind=DISPOSAL_KIND, document=case.pk)
     if (item := extended.first()) is not None:

@@ -6,8 +6,7 @@ reasons, which are, but which an auditor reads without a logged look. A new colu
 
 import re
 from collections.abc import Iterator, Mapping
-from functools import cache, lru_cache
-from itertools import filterfalse
+from functools import cache
 from typing import Any
 
 from django.apps import apps
@@ -15,17 +14,15 @@ from django.core.exceptions import ValidationError
 from django.db import models
 from django.db.models.signals import pre_save
 
-from disclosures.letters.naming import key_of
 from disclosures.models import AppealParty, DisclosureRequest, Look, RequesterIdentity, ThirdParty
 from disclosures.models.requests import DISPOSAL_KIND, AboutRequest
-from disclosures.requesters.services import spellings
+from disclosures.requesters.services import spellings, trail_texts
 from disclosures.requesters.services.spellings import Parts
 from disposal.models import DisposalItem
 from history import actions
 from history.casekeys import CaseKeyErased
 from history.errors import DomainError
 from history.keyed_texts import is_clear, keyed_columns
-from history.links import Link
 from history.sealed import STAND_IN, SealedField
 from history.writing import current_write
 
@@ -143,20 +140,8 @@ def clear_texts(case: DisclosureRequest) -> Iterator[tuple[str, str, bool]]:
 
 def left_in_trail(case: DisclosureRequest) -> list[str]:
     """Which of 氏名, 住所 and 電話番号 of the request's people stand whole and in clear anywhere in the trail."""
-    texts = _trail_texts(Link.objects.order_by("-sequence").values_list("digest", flat=True).first())
+    texts = trail_texts.keys()
     return sorted({what for person in _people(case) for what, key in spellings.whole_keys(person) if key in texts})
-
-
-@lru_cache(maxsize=1)
-def _trail_texts(last_digest: str | None) -> str:
-    """The key of each Japanese text of the trail, a line each.
-
-    Links are added at the commit, so the hundreds of erasures of a year's disposal read the trail once.
-    """
-    texts: set[str] = set()
-    for content in Link.objects.values_list("content", flat=True).iterator(2000):
-        texts.update(filterfalse(str.isascii, content.split('"')))
-    return "\n".join(key_of(text.replace("\\n", "").replace("\\r", "")) for text in texts)
 
 
 def names_somebody(pattern: re.Pattern[str] | None, text: str) -> bool:

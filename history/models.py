@@ -13,11 +13,22 @@ from history.casekeys import CaseKey
 from history.errors import NothingIsDeleted, TrailIsAppendOnly, WriteWithoutActor
 from history.keyed_texts import KeyedTextField
 from history.links import Link
+from history.rechecks.results import RecheckResult
 from history.signals import rows_written
 from history.submissions import Submission
 from history.writing import Actor, Write, current_write, writing
 
-__all__ = ["CaseKey", "Link", "Submission", "TrackedModel", "TrackedQuerySet", "TrackedWrites", "Trail", "trail"]
+__all__ = [
+    "CaseKey",
+    "Link",
+    "RecheckResult",
+    "Submission",
+    "TrackedModel",
+    "TrackedQuerySet",
+    "TrackedWrites",
+    "Trail",
+    "trail",
+]
 
 
 class TrailQuerySet(HistoricalQuerySet):

@@ -15,6 +15,7 @@ LEFT_OUT = {
     "exchange.ImportSheetPart": "取り込む前のシートの表示（ファイルから再作成できます）",
     "exchange.ImportRow": "取り込む前の確認の表（ファイルから再作成できます）",
     "history.CaseKey": "開示等請求、苦情などの暗号の鍵",
+    "history.RecheckResult": "台帳から毎晩作成する点検の結果",
     "history.Submission": "二重送信を防ぐための照合用の値",
     "records.EditBuffer": "記録票・資料の一時保存",
     "search.SearchDocument": "検索のための文書（台帳から再作成できます）",

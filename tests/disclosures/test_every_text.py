@@ -64,6 +64,7 @@ ELSEWHERE = {
     "disclosures.Requester": "a number; no page has a field for its note",
     "history.CaseKey": "no text",
     "history.Link": "a copy of the history rows",
+    "history.RecheckResult": "keys of rows and names of tables",
     "history.Submission": "a digest under the key",
     "files.KeptPaper": "named by number and kind; the PDF is encrypted under the key",
     "files.StoredFile": "the same",

@@ -23,11 +23,12 @@ class AuditsConfig(AppConfig):
         from disclosures.models import Erasure
         from dispatches import kinds
         from history.signals import rows_written
-        from notices import housekeeping, jobs, nightly
+        from notices import hourly, housekeeping, jobs, nightly
         from records.demo.demo import register_part
 
         register_part(load_audits)
         housekeeping.register(lambda now: complete(), "変更履歴の索引の更新")
+        hourly.register(lambda now: complete(), "変更履歴の索引の更新")
         rows_written.connect(forget, sender=Erasure)
         register_purposes()
         register_documents()

@@ -3,7 +3,7 @@
 from collections.abc import Iterable
 from datetime import date
 
-from django.db.models import Exists, Max, OuterRef
+from django.db.models import Exists, Max, OuterRef, Q
 
 from audits.models import Audit, AuditAnswer, AuditFinding, AuditStatus
 from disposal import kinds
@@ -23,10 +23,10 @@ def register_audits() -> None:
     )
 
 
-def _finished(day: date) -> Iterable[Finished]:
+def _finished(day: date, among: Q) -> Iterable[Finished]:
     """The audits settled with every 指摘事項 put right, by the day of the last 改善; the office keeps them."""
     open_findings = AuditFinding.objects.followed_up().filter(audit=OuterRef("pk"))
-    rows = Audit.objects.filter(~Exists(open_findings), status=AuditStatus.SETTLED)
+    rows = Audit.objects.filter(among, ~Exists(open_findings), status=AuditStatus.SETTLED)
     for audit in rows.annotate(improved_on=Max("findings__improved_on")).order_by("pk"):
         last = max(filter(None, [audit.held_on, audit.improved_on]))
         if last < day:

@@ -57,7 +57,7 @@ def reading_lines(ward: "BenchWard") -> Iterator[Line]:
     count = 1 if ward.most_rounds == 1 else SCANS
     with tempfile.TemporaryDirectory(prefix="bench-") as folder:
         scan, pictures = Path(folder) / "scan.pdf", [Path(folder) / f"{number}.png" for number in range(count)]
-        scan.write_bytes(_burnt(document(count), []))
+        scan.write_bytes(burnt(document(count), []))
         for path, png in zip(
             pictures, originals.pictures(scan.read_bytes(), range(1, count + 1), dpi=200), strict=True
         ):
@@ -69,7 +69,7 @@ def reading_lines(ward: "BenchWard") -> Iterator[Line]:
 
 def burn(source: Path, copy: Path) -> None:
     """All pages of the file."""
-    copy.write_bytes(_burnt(source.read_bytes(), BOXES))
+    copy.write_bytes(burnt(source.read_bytes(), BOXES))
 
 
 def read(scan: Path) -> None:
@@ -90,7 +90,7 @@ def bare_ocr(*pictures: Path) -> None:
         engine(path)
 
 
-def _burnt(content: bytes, boxes: list[Box]) -> bytes:
+def burnt(content: bytes, boxes: list[Box]) -> bytes:
     def original() -> bytes:
         return content
 

@@ -49,7 +49,9 @@ def own_files() -> Iterator[None]:
         files = {"BACKEND": "files.storage.DigestStorage", "OPTIONS": {"location": f"{folder}/files"}}
         prints = {**settings.CACHES["prints"], "LOCATION": f"{folder}/prints"}
         with override_settings(
-            STORAGES={**settings.STORAGES, "files": files}, CACHES={**settings.CACHES, "prints": prints}
+            STORAGES={**settings.STORAGES, "files": files},
+            CACHES={**settings.CACHES, "prints": prints},
+            JOBS_DIR=f"{folder}/jobs",
         ):
             yield
 

@@ -62,7 +62,7 @@ def save_page_line(ward: BenchWard) -> Line:
     )
     return timed(
         "編集画面の保存／素の管理画面の保存",
-        _edit_page(Visitor(ward.clerk), draft),
+        edit_page(Visitor(ward.clerk), draft),
         saved_in_admin,
         target=TO_ADMIN[connection.vendor],
         rounds=min(PAGE_ROUNDS, ward.most_rounds),
@@ -71,7 +71,7 @@ def save_page_line(ward: BenchWard) -> Line:
 
 def save_statements(ward: BenchWard) -> int:
     """Statements of 保存 on the edit page."""
-    return statements(_edit_page(Visitor(ward.clerk), LinkageVersion.objects.get(pk=ward.draft.pk)))
+    return statements(edit_page(Visitor(ward.clerk), LinkageVersion.objects.get(pk=ward.draft.pk)))
 
 
 def save_statement_line(few: int, many: int) -> Line:
@@ -79,7 +79,7 @@ def save_statement_line(few: int, many: int) -> Line:
     return counted("編集画面の保存", many, few, most=MOST_IN_A_SAVE)
 
 
-def _edit_page(visitor: Visitor, draft: LinkageVersion) -> Callable[[], object]:
+def edit_page(visitor: Visitor, draft: LinkageVersion) -> Callable[[], object]:
     locks = count(draft.lock)
     send = _poster(visitor, reverse("edit_record", args=[LINKAGE, draft.pk]), form_data(draft), status=303)
     return lambda: send(lock=next(locks))

@@ -4,6 +4,7 @@ from collections.abc import Iterable
 from datetime import date
 from typing import Any
 
+from django.db.models import Q
 from django.db.models.signals import pre_save
 from django.utils import timezone
 
@@ -22,8 +23,8 @@ def register_complaints() -> None:
     pre_save.connect(_check_extension, sender=DisposalItem)
 
 
-def _finished(day: date) -> Iterable[kinds.Finished]:
-    rows = Complaint.objects.filter(closed_on__lt=day).exclude(status=ComplaintStatus.ERASED)
+def _finished(day: date, among: Q) -> Iterable[kinds.Finished]:
+    rows = Complaint.objects.filter(among, closed_on__lt=day).exclude(status=ComplaintStatus.ERASED)
     for row in rows.order_by("pk"):
         yield kinds.Finished(row.pk, row.number, f"苦情（{row.get_topic_display()}）", None, row.closed_on or day)
 

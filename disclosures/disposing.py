@@ -3,6 +3,8 @@
 from collections.abc import Iterable
 from datetime import date
 
+from django.db.models import Q
+
 from disclosures.cases.open_points import anything_open
 from disclosures.cases.services import erasing
 from disclosures.models import DisclosureRequest, Erasure, RequestStatus
@@ -33,9 +35,9 @@ def register_requests() -> None:
     )
 
 
-def _finished(day: date) -> Iterable[Finished]:
+def _finished(day: date, among: Q) -> Iterable[Finished]:
     """The closed requests of which nothing is open, by number and kind; the office alone keeps them."""
-    rows = DisclosureRequest.objects.filter(status=RequestStatus.CLOSED, erased_on=None, closed_on__lt=day)
+    rows = DisclosureRequest.objects.filter(among, status=RequestStatus.CLOSED, erased_on=None, closed_on__lt=day)
     for case in rows.exclude(anything_open()).order_by("pk"):
         yield Finished(case.pk, case.number, case.get_kind_display(), None, case.closed_on, case.retention_years)
 

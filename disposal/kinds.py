@@ -7,7 +7,7 @@ from collections.abc import Callable, Iterable
 from dataclasses import dataclass
 from datetime import date
 
-from django.db.models import Model, QuerySet
+from django.db.models import Model, Q, QuerySet
 
 from files.models import StoredFile
 from history.casekeys import CaseKey
@@ -44,7 +44,7 @@ class Kind:
     """文書の種類.
 
     model          the documents themselves; `page` shows one of them, and is the action that lets a person see it
-    finished       (day) → the documents finished before `day`, without 永年
+    finished       (day, among) → the documents that match `among` and were finished before `day`, without 永年
     has_own_years  whether each document says its 保存年限; else the ward's rule for the kind does (KindRetention)
     holdings       where its documents keep files
     erase          (document, day, actor) → how many encrypted texts became unreadable; None where there are none
@@ -57,7 +57,7 @@ class Kind:
     code: str
     label: str
     model: type[Model]
-    finished: Callable[[date], Iterable[Finished]]
+    finished: Callable[[date, Q], Iterable[Finished]]
     has_own_years: bool = False
     holdings: tuple[Holding, ...] = ()
     erase: Callable[[int, date, Actor], int] | None = None

@@ -4,7 +4,7 @@ from collections.abc import Iterable
 from typing import Self
 
 from django.db import models
-from django.db.models import F, Min, Q
+from django.db.models import Count, F, Min, Q
 from django.urls import reverse
 
 from common import fiscal_year
@@ -39,6 +39,7 @@ class DisposalStatus(models.TextChoices):
     """廃棄予定一覧の状態."""
 
     OPEN = "open", "所管課の確認中"
+    RUNNING = "running", "廃棄の処理中"
     DECIDED = "decided", "廃棄済"
 
 
@@ -64,7 +65,8 @@ class Disposal(DepartmentScoped, TrackedModel, HasPage):
         constraints = [
             models.CheckConstraint(
                 name="disposal_decided_has_day",
-                condition=Q(status="open", decided_on=None) | Q(status="decided", decided_on__gte=F("drawn_up_on")),
+                condition=Q(status__in=["open", "running"], decided_on=None)
+                | Q(status="decided", decided_on__gte=F("drawn_up_on")),
                 violation_error_message="廃棄済みの一覧には、作成日以後の廃棄した日が必要です。",
             ),
         ]
@@ -76,6 +78,23 @@ class Disposal(DepartmentScoped, TrackedModel, HasPage):
     def year_label(self) -> str:
         """「令和8年度」."""
         return fiscal_year.label(self.fiscal_year)
+
+    @property
+    def progress(self) -> tuple[int, int]:
+        """Return how many documents are disposed of, and how many will be in the end."""
+        counts = self.items.aggregate(
+            done=Count("pk", filter=Q(status=ItemStatus.DISPOSED)), left=Count("pk", filter=Q(status=ItemStatus.DUE))
+        )
+        return counts["done"], counts["done"] + counts["left"]
+
+    @property
+    def outcome(self) -> str:
+        """Say in a sentence what the decision has done."""
+        ended = self.items.filter(status=ItemStatus.DISPOSED)
+        words = f"{ended.count()}件の保存を終了しました。"
+        if emptied := ended.emptied().count():
+            return f"{words}うち{emptied}件の内容を廃棄しました。"
+        return f"{words}廃棄したものはありません。"
 
     def unconfirmed_departments(self) -> list[Department]:
         """Those that have not confirmed their part."""

@@ -22,7 +22,7 @@ _COLUMNS = ("place", "kind", "number", "title", "department", "finished", "years
 
 def values(disposal: Disposal) -> Mapping[str, Any]:
     """ward, year, decided, by, count, each as it prints; items: [{name: text}], a name for each column."""
-    written = disposal.history.filter(action="decide_disposal").latest()
+    written = disposal.history.filter(action="decide_disposal").earliest("history_id")
     reason = written.history_change_reason or ""
     items = disposal.items.filter(status=ItemStatus.DISPOSED).select_related("department__parent")
     emptied = sum(item.is_emptied for item in items)

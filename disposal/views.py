@@ -6,6 +6,7 @@ from typing import Any
 from django.db.models import Count, Exists, F, OuterRef, Q, QuerySet
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import render
+from django.urls import reverse
 from django.utils.functional import cached_property
 from django.utils.html import format_html
 from django.utils.safestring import SafeString
@@ -17,8 +18,9 @@ from common.templatetags.ui import chip
 from disposal import kinds
 from disposal.forms import DecideForm, DrawUpForm, ExtendForm
 from disposal.models import NOTHING_DESTROYED, Disposal, DisposalItem, DisposalStatus, ItemStatus
-from disposal.services import deciding, drawing_up, extending
+from disposal.services import deciding, drawing_up, extending, jobs
 from disposal.sheets import CODE
+from notices.models import Job
 from organization import rules
 from organization.models import Department
 from records.surveys.services.campaigns import DuePassed
@@ -29,6 +31,7 @@ from web.forms import MoveDueForm, ReasonForm
 from web.lists import ListView
 from web.sheets import sheet_html, sheet_pdf
 
+AT_ONCE = 5  # more documents are destroyed by a job
 _DISPOSALS = Disposal.objects.select_related("department")
 _WITH_RESULT = _DISPOSALS.annotate(has_destroyed=Exists(DisposalItem.objects.emptied().filter(disposal=OuterRef("pk"))))
 _ACTIONS = ["refresh_disposal", "move_disposal_due", "decide_disposal", "disposal_record"]
@@ -47,7 +50,7 @@ def _released(state: str) -> str:
 
 def _status_cell(disposal: Any) -> SafeString:
     """Of a row of `_WITH_RESULT`."""
-    if disposal.status == DisposalStatus.OPEN:
+    if disposal.status != DisposalStatus.DECIDED:
         return chip(disposal.get_status_display(), "wait", "clock")
     return (
         chip(disposal.get_status_display(), "ok", "check")
@@ -57,7 +60,7 @@ def _status_cell(disposal: Any) -> SafeString:
 
 
 def _due_cell(row: Any) -> SafeString:
-    if row.status == DisposalStatus.OPEN:
+    if row.status != DisposalStatus.DECIDED:
         return format_html("{}件", row.due)
     rest = row.due - row.emptied
     return format_html("{}件{}", row.emptied, f"（ほかに保存終了のみ{rest}件）" if rest else "")
@@ -261,14 +264,21 @@ class DecideDisposalView(ServiceFormView):
     context_object_name = "disposal"
     list_page = ("廃棄予定一覧", "disposal_list")
 
-    def get_success_message(self, result: Any) -> str:
-        ended = result.items.filter(status=ItemStatus.DISPOSED)
-        emptied = ended.emptied().count()
-        destroyed = f"うち{emptied}件の内容を廃棄しました。" if emptied else "廃棄したものはありません。"
-        return f"{ended.count()}件の保存を終了しました。{destroyed}"
+    def get_success_message(self, result: Disposal | Job) -> str:
+        if isinstance(result, Job):
+            return "廃棄を決定しました。文書は、これから一括処理で廃棄します。"
+        return result.outcome
 
-    def perform(self, form: Any) -> Any:
-        return self.call_service(seen=self.request.POST.get("seen", ""), **form.arguments())
+    def get_next_url(self, result: Disposal | Job) -> str:
+        if isinstance(result, Job):
+            return reverse("view_job", args=[result.pk])
+        return result.get_absolute_url()
+
+    def perform(self, form: DecideForm) -> Disposal | Job:
+        seen = self.request.POST.get("seen", "")
+        if self.object.items.due().count() > AT_ONCE:
+            return jobs.start_disposal(self.object, seen=seen, on=self.today, actor=self.user)
+        return self.call_service(seen=seen)
 
     def page_context(self, form: Any) -> dict[str, Any]:
         """How many of what, and what stays."""

@@ -11,6 +11,7 @@ from django.db import IntegrityError, transaction
 from django.urls import reverse
 from django.utils import timezone
 
+from common import write_lock
 from common.batches import batched
 from common.tables.sheets import Book
 from exchange import importing, registers
@@ -65,7 +66,7 @@ def check_run(run: ImportRun, *, actor: Actor, today: date, step: Step = no_step
     reading["options"] = {column.label: offered for column in resource.columns if (offered := column.widget.options())}
     reading |= {"unknown": list(report.unknown_values(checked.drafts)), "choices": report.choices_of(checked.drafts)}
     reading["doubts_ids"] = any(fault.column == ID for draft in checked.drafts for fault in draft.faults)
-    with transaction.atomic():
+    with write_lock.named_transaction("取込みの確認"):
         run = _open(run)
         reading["labels"] = _keep_rows(run, resource, checked, fates)
         _keep_reading(run, options, reading, fates, actor)
@@ -88,7 +89,7 @@ def apply_run(run: ImportRun, *, actor: Actor, step: Step = no_step) -> ImportRu
     with nullcontext() if run.job_id else signs().of_import(run.pk), _released_on_failure(run, actor):
         # Before the transaction: on SQLite all others wait.
         table = importing.interpret(registers.get(run.register), _books(run), Options(**run.options))
-        with transaction.atomic():
+        with write_lock.named_transaction("データの取込み"):
             run = locked(run)
             if run.status != RunState.APPLYING or run.checked_on is None:
                 raise NotConfirmed

@@ -103,7 +103,7 @@ _BATCHES: dict[str, Batch] = {}
 def register(batch: Batch) -> None:
     """Make a batch known; called while the applications start."""
     _BATCHES[batch.code] = batch
-    jobs.register(KIND, work, name="一括印刷", repeatable=True, cancellable=True)
+    jobs.register(KIND, work, name="一括印刷", repeatable=True, cancellable=True, interactive=True)
     purposes.register(
         Purpose(
             PURPOSE,

@@ -14,7 +14,7 @@ from uuid import UUID
 from django.conf import settings
 from django.core.exceptions import PermissionDenied
 from django.core.handlers.wsgi import WSGIRequest
-from django.db import transaction
+from django.db import connection, transaction
 from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import render
 from django.urls import resolve
@@ -45,9 +45,20 @@ class Unavailable(DomainError):
     default_message = "対象が見つからないか、参照する権限がなくなりました。元の画面から、もう一度操作してください。"
 
 
+class JobRequest(WSGIRequest):
+    """The request with which the worker calls a view again."""
+
+
+def continue_as_job(request: HttpRequest) -> None:
+    """Leave a browser's GET to the worker now, where the view knows that it will be long. Other requests go on."""
+    is_page = "text/html" in request.headers.get("Accept", "") and "HX-Request" not in request.headers
+    if is_page and request.method == "GET" and not connection.is_read_only:  # type: ignore[attr-defined]
+        raise progress.OutOfTime
+
+
 def register_job() -> None:
     """Called while the applications start."""
-    jobs.register(KIND, _work, name="時間のかかる出力", repeatable=True, cancellable=True)
+    jobs.register(KIND, _work, name="時間のかかる出力", repeatable=True, cancellable=True, interactive=True)
 
 
 @contextmanager
@@ -123,7 +134,7 @@ def _work(job: Job, standing: Progress, key: str, digest: str) -> None:
             standing.step(done, total)
 
     folder = PrivateFolder.of(job.owner, key)
-    request = WSGIRequest(folder.read_json("request") | {"REQUEST_METHOD": "GET", "wsgi.input": BytesIO()})
+    request = JobRequest(folder.read_json("request") | {"REQUEST_METHOD": "GET", "wsgi.input": BytesIO()})
     with progress.listening(show):
         response = _call_view(request, job.owner)
     folder.write("content", response.getvalue())

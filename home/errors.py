@@ -10,6 +10,7 @@ from django.template.loader import render_to_string
 from django.urls import reverse
 from django.views.decorators.csrf import requires_csrf_token
 
+from common import write_lock
 from common.sent_texts import typed_in
 from signin.keeping import sent_fields
 
@@ -81,17 +82,19 @@ def is_full(error: BaseException | None) -> bool:
 def unavailable(request: HttpRequest, error: BaseException | None) -> HttpResponse | None:
     """503 while another writes, or nobody can; None for any other error."""
     if is_locked(error):
-        return _unavailable(request, "503.html")
+        return _unavailable(request, "503.html", holder=write_lock.holder())
     return _unavailable(request, "503_reading.html") if is_read_only(error) else None
 
 
-def _unavailable(request: HttpRequest, template: str) -> HttpResponse:
+def _unavailable(request: HttpRequest, template: str, **more: str) -> HttpResponse:
     """503 with the time after which to try again, and with what was typed; the database is not asked.
 
     The proof against forged forms goes back as it came: no new one is given to what may never have been checked.
     """
     context = {"address": request.get_full_path(), "fields": sent_fields(request), "had_files": bool(request.FILES)}
-    answer = HttpResponse(render_to_string(template, context), status=503, headers={"Retry-After": str(RETRY_AFTER)})
+    answer = HttpResponse(
+        render_to_string(template, context | more), status=503, headers={"Retry-After": str(RETRY_AFTER)}
+    )
     answer.headers["Cache-Control"] = "no-store"
     return answer
 

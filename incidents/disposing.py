@@ -3,7 +3,7 @@
 from collections.abc import Iterable
 from datetime import date
 
-from django.db.models import OuterRef, Subquery
+from django.db.models import OuterRef, Q, Subquery
 from django.utils import timezone
 
 from disposal import kinds
@@ -29,10 +29,10 @@ def register_incidents() -> None:
     )
 
 
-def _finished(day: date) -> Iterable[Finished]:
+def _finished(day: date, among: Q) -> Iterable[Finished]:
     """The cases closed or cancelled here before `day`; those taken over from a table never had papers here."""
     ended = Incident.history.filter(id=OuterRef("pk"), action__in=["close_incident", "cancel_incident"])
-    rows = Incident.objects.filter(status__in=[IncidentStatus.CLOSED, IncidentStatus.CANCELLED])
+    rows = Incident.objects.filter(among, status__in=[IncidentStatus.CLOSED, IncidentStatus.CANCELLED])
     rows = rows.annotate(over_at=Subquery(ended.order_by("-history_date").values("history_date")[:1]))
     for case in rows.filter(over_at__isnull=False).order_by("pk"):
         if (over := timezone.localdate(case.over_at)) < day:

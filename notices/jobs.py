@@ -18,7 +18,7 @@ from django.db import InterfaceError, OperationalError, close_old_connections, t
 from django.urls import reverse
 from django.utils import timezone
 
-from common import failures, municipality
+from common import failures, municipality, write_lock
 from history.errors import DomainError
 from history.writing import request_id
 from notices.errors import Cancelled, NotCancellable, NotRepeatable
@@ -28,6 +28,7 @@ from notices.progress import Progress, alive, standing
 from notices.services import tell
 from notices.shutdown import Stopped, stoppable
 from notices.tasks import run_job
+from notices.workers import queues
 from organization import rules
 from organization.models import User
 
@@ -40,8 +41,8 @@ PAUSES = tuple(timedelta(minutes=minutes) for minutes in (0, 1, 5, 20))
 _PASSING = frozenset({errno.ENOSPC, errno.EDQUOT, errno.EIO, errno.ENOMEM, errno.EAGAIN})
 
 OTHER = "その他の処理"
-AGAIN = "処理が中断しました。{time}頃に、最初から自動で再実行します。"
-STOPPED = "一括処理のプログラムが停止したため、起動後に最初から自動で再実行します。"
+AGAIN = "処理が中断しました。{time}頃に、{start}から自動で再実行します。"
+STOPPED = "一括処理のプログラムが停止したため、起動後に{start}から自動で再実行します。"
 INTERRUPTED = "処理の途中で、一括処理のプログラムが停止しました。"
 UNEXPECTED = (
     "予期しないエラーが発生したため、処理を中止しました。情報システムの担当に、この処理の番号（{pk}）を伝えてください。"
@@ -54,20 +55,38 @@ class Kind:
 
     repeatable   doing it again after it stopped halfway is the same as doing it once
     cancellable  the work asks `go_on`, so that its owner can call it off while it runs
+    resumable    it commits item by item, and goes on where it stopped when it is repeated
+    interactive  somebody waits for it at the screen, so it does not queue behind long work
     """
 
     name: str
     work: Work
     repeatable: bool
     cancellable: bool
+    resumable: bool
+    interactive: bool
 
 
 _KINDS: dict[str, Kind] = {}
 
 
-def register(kind: str, work: Work, *, name: str = OTHER, repeatable: bool = False, cancellable: bool = False) -> None:
+def register(
+    kind: str,
+    work: Work,
+    *,
+    name: str = OTHER,
+    repeatable: bool = False,
+    cancellable: bool = False,
+    resumable: bool = False,
+    interactive: bool = False,
+) -> None:
     """Make a kind of work known, with what may be done to it (see Kind)."""
-    _KINDS[kind] = Kind(name, work, repeatable, cancellable)
+    _KINDS[kind] = Kind(name, work, repeatable or resumable, cancellable, resumable, interactive)
+
+
+def is_interactive(job: Job) -> bool:
+    """Say whether somebody waits for the job at the screen."""
+    return job.kind in _KINDS and _KINDS[job.kind].interactive
 
 
 def name_of(job: Job) -> str:
@@ -139,7 +158,7 @@ def completing(job: Job, progress: Progress) -> Iterator[None]:
 
     So whoever kills the worker finds a job that is done, or one that can be done again and has left nothing.
     """
-    with transaction.atomic():
+    with write_lock.named_transaction(name_of(job)):
         if not _is_held(job):
             raise Cancelled
         yield
@@ -175,7 +194,7 @@ def run(job_pk: int) -> None:
                     pass  # whatever it wrote, it wrote in transactions of its own
         except Stopped:
             close_old_connections()
-            _postpone(job)
+            _postpone(job, progress)
         except DomainError as refusal:
             _fail(job, progress, str(refusal), passing=refusal.is_passing)
         except Exception as fault:
@@ -197,11 +216,12 @@ def _note_interrupted(job_pk: int) -> bool:
     if job is None or (now := standing(job.pk)).alive:
         return False
     signs().forget(job.pk)
+    job.done = now.done
+    job.total = now.total
     if _may_try_again(job):
         _try_again(job)
         return True
     job.state, job.message, job.finished_at = JobState.INTERRUPTED, INTERRUPTED, timezone.now()
-    job.done, job.total = now.done, now.total
     job.save()
     _tell_owner(job)
     return True
@@ -210,6 +230,16 @@ def _note_interrupted(job_pk: int) -> bool:
 def _is_repeatable(job: Job) -> bool:
     kind = _KINDS.get(job.kind)
     return kind is not None and kind.repeatable
+
+
+def _is_resumable(job: Job) -> bool:
+    return job.kind in _KINDS and _KINDS[job.kind].resumable
+
+
+def _starting_point(job: Job) -> str:
+    if _is_resumable(job):
+        return "続き"
+    return "最初"
 
 
 def _may_try_again(job: Job) -> bool:
@@ -226,20 +256,24 @@ def _is_passing(fault: Exception) -> bool:
 def _try_again(job: Job) -> None:
     pause = PAUSES[max(job.tries, 1) - 1]  # 0: it began before tries were counted
     time = timezone.localtime(timezone.now() + pause)
-    _wait(job, message=AGAIN.format(time=f"{time:%H:%M}"), pause=pause)
+    _wait(job, message=AGAIN.format(time=f"{time:%H:%M}", start=_starting_point(job)), pause=pause)
 
 
 @transaction.atomic
-def _postpone(job: Job) -> None:
+def _postpone(job: Job, progress: Progress) -> None:
     """Leave it to the next worker; a stop is no try that failed."""
     if _is_held(job):
         job.tries -= 1
-        _wait(job, message=STOPPED)
+        job.done = progress.done
+        job.total = progress.total
+        _wait(job, message=STOPPED.format(start=_starting_point(job)))
 
 
 def _wait(job: Job, *, message: str, pause: timedelta = timedelta()) -> None:
-    """Put a job that had begun back into the queue, with nothing of what it had come to."""
-    job.state, job.done, job.total = JobState.WAITING, 0, 0
+    """Put a job that had begun back into the queue. Only a resumable one keeps its progress."""
+    job.state = JobState.WAITING
+    if not _is_resumable(job):
+        job.done = job.total = 0
     job.message, job.failures, job.result_url = message, [], ""
     job.started_at = job.finished_at = None
     job.full_clean()
@@ -249,6 +283,8 @@ def _wait(job: Job, *, message: str, pause: timedelta = timedelta()) -> None:
 
 def _enqueue(job: Job, *, pause: timedelta = timedelta()) -> None:
     task = run_job.using(run_after=timezone.now() + pause) if pause else run_job
+    if is_interactive(job):
+        task = task.using(queue_name=queues.INTERACTIVE)
     task.enqueue(job.pk)
 
 
@@ -274,6 +310,8 @@ def _fail(job: Job, progress: Progress, message: str, *, passing: bool = False) 
     if not _is_held(job):
         return
     if passing and _may_try_again(job):
+        job.done = progress.done
+        job.total = progress.total
         _try_again(job)
     else:
         _write_end(job, progress, JobState.FAILED, message)

@@ -18,7 +18,7 @@ class Standing(NamedTuple):
 class Progress:
     """What the work reports: how far it is, and which items it had to leave."""
 
-    def __init__(self, report: Callable[[int, int], None]) -> None:
+    def __init__(self, report: Callable[[int, int], None] = lambda done, total: None) -> None:
         self._report = report
         self.done = self.total = 0
         self.failures: list[dict[str, str]] = []

@@ -46,6 +46,7 @@ NAMES = {
     "send_text": "その他のメール",
     "run_nightly": "夜間処理",
     "run_chore": "定期処理の再実行",
+    "index_more": "変更履歴の索引の更新",
     "delete_expired": "一時ファイルの削除",
     "inspect_later": "配布・公表するファイルの検査",
     "inspect_sent": "配布・公表済みファイルの検査",

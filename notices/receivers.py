@@ -4,15 +4,17 @@ from django.dispatch import receiver
 from django.utils import timezone
 
 from notices import chores, hourly, housekeeping, jobs, nightly
+from notices.models import Job
 from notices.shutdown import stoppable
 from notices.signals import chore_due, hour_due, job_due, night_due
 
 
 @receiver(job_due)
 def do_job(job_pk: int, **kwargs: object) -> None:
-    """Run the job, then the day's housekeeping if it is still to do."""
+    """Run the job, then the day's housekeeping if it is still to do and no print would wait for it."""
     jobs.run(job_pk)
-    housekeeping.tidy_daily(timezone.now())
+    if not jobs.is_interactive(Job.objects.get(pk=job_pk)):
+        housekeeping.tidy_daily(timezone.now())
 
 
 @receiver(night_due)

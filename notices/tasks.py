@@ -14,6 +14,7 @@ from django_tasks import TaskContext, task
 from notices.delivery import Undelivered, deliver
 from notices.models import Notice
 from notices.signals import chore_due, hour_due, job_due, night_due
+from notices.workers import queues
 from organization.models import User
 
 logger = logging.getLogger(__name__)
@@ -45,13 +46,13 @@ def run_chore(name: str) -> None:
     chore_due.send(sender=None, name=name)
 
 
-@task(takes_context=True)
+@task(takes_context=True, queue_name=queues.MAIL)
 def send_text(context: TaskContext, address: str, subject: str, text: str) -> str:
     """お知らせではないメール."""
     return _mail(context, address, subject, text, what=f"a mail ({subject})")
 
 
-@task(takes_context=True)
+@task(takes_context=True, queue_name=queues.MAIL)
 def send_notice(context: TaskContext, notice_pk: int) -> str:
     """お知らせのメール; whatever becomes of it, the notice stays in the application."""
     notice = Notice.objects.select_related("user").get(pk=notice_pk)
@@ -61,7 +62,7 @@ def send_notice(context: TaskContext, notice_pk: int) -> str:
     return _send(context, notice.user, " ".join(notice.text.split())[:SUBJECT_LENGTH], lines, f"notice {notice.pk}")
 
 
-@task(takes_context=True)
+@task(takes_context=True, queue_name=queues.MAIL)
 def send_digest(context: TaskContext, person: int, notices: list[int]) -> str:
     """まとめメール to one person: of `notices` what is not read yet."""
     unread = list(Notice.objects.filter(pk__in=notices, read_at__isnull=True).order_by("pk"))

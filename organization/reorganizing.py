@@ -4,9 +4,9 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import date
 
-from django.db import transaction
 from django.db.models import Model, Q
 
+from common import write_lock
 from common.text import name_key
 from history.writing import Actor, Write
 from organization import reassignment, rules
@@ -60,7 +60,7 @@ class _Change:
     followers: dict[int, list[Department]] = field(default_factory=dict)
 
 
-@transaction.atomic
+@write_lock.named_transaction("組織改正")
 def reorganize(
     before: Sequence[Department],
     after: Sequence[Department | NewDepartment],

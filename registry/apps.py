@@ -22,6 +22,7 @@ class RegistryConfig(AppConfig):
         from organization.signals import work_moved
         from registry.coming import CARRY, LATE_ACTIONS, TIMELINES
         from registry.copies import departments, middleware, services  # noqa: F401  the first declares its source
+        from registry.copies.jobs import finish_without_job
         from registry.corrections import ACTIVITIES, transfers_in_the_way
         from registry.impact_subjects import register_subjects
         from registry.models import ActivityTransfer, EntryUpdate
@@ -60,6 +61,6 @@ class RegistryConfig(AppConfig):
         auth.ANNOTATIONS["next_split_on"] = Subquery(OrganizationChange.objects.waiting_splits().values("on")[:1])
         auth.ANNOTATIONS["next_transfer_on"] = Subquery(ActivityTransfer.objects.due(date.max).values("on")[:1])
         auth.ANNOTATIONS["next_update_on"] = Subquery(EntryUpdate.objects.due(date.max).values("on")[:1])
-        housekeeping.register(lambda now: services.complete_due_updates(timezone.localdate(now)), "変更の一括反映")
-        jobs.register(services.JOB, services.work, name="変更の一括反映", repeatable=True)
+        housekeeping.register(finish_without_job, "変更の一括反映")
+        jobs.register(services.JOB, services.work, name="変更の一括反映", resumable=True)
         rows_written.connect(middleware.note_saved)

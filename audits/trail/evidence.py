@@ -34,6 +34,7 @@ from printing import output, pdf
 
 # More changes than anybody reads on paper; a search is narrowed first. A record's evidence has all of its changes.
 MOST = 500
+AT_ONCE = 50  # a browser's file of more changes is made by a job
 VERIFIER = Path(__file__).with_name("verify.py")
 
 

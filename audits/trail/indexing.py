@@ -1,7 +1,7 @@
 """変更の索引づくり: from the links of the chain to rows that can be searched.
 
-The index follows the chain: no save waits for it. Whoever opens the desk brings it up to date, the worker does so
-daily, and `index_changes` for a long trail at once.
+The index follows the chain: no save waits for it. The worker brings it up to date each hour and when a page asks
+(`backlog`), and `index_changes` does so by hand.
 """
 
 import json
@@ -9,12 +9,12 @@ from collections import defaultdict
 from collections.abc import Callable, Collection, Iterable, Mapping
 from typing import Any
 
-from django.db import connection
 from django.db.models import Max, OuterRef, QuerySet, Subquery
 from django.utils.dateparse import parse_datetime
 
 from audits.models import IndexedChange
 from audits.trail import erasures
+from common import progress
 from common.text import search_key
 from disclosures.models import Erasure
 from history import deleted
@@ -27,7 +27,7 @@ from history.sealed_rows import SealableRow
 from records.models import RecordVersion
 from records.register.stories import identifying
 
-# How many links a page reads before it is shown; some tenths of a second.
+# How many links are read, and then written in one transaction.
 AT_ONCE = 500
 _LONGEST_SUBJECT = 200
 
@@ -36,17 +36,13 @@ Record = tuple[str, int]  # register, key in it
 Compare = Callable[[Iterable[tuple[Any, Any]]], list[list[Change]]]
 
 
+def left() -> int:
+    """Return how many links are not indexed yet."""
+    return Link.objects.filter(sequence__gt=_last()).count()
+
+
 def catch_up() -> int:
-    """Index the links that came since, AT_ONCE at the most; gives back how many are left for the next time.
-
-    All of them while the database only reads.
-    """
-    if connection.is_read_only:
-        return Link.objects.filter(sequence__gt=_last()).count()
-    return _index_more()
-
-
-def _index_more() -> int:
+    """Index the links that came since, AT_ONCE at the most; gives back how many are left for the next time."""
     indexed = _last()
     links = list(Link.objects.filter(sequence__gt=indexed).order_by("sequence")[:AT_ONCE])
     _write(links)
@@ -55,8 +51,9 @@ def _index_more() -> int:
 
 def complete() -> None:
     """Index all that is left."""
-    while _index_more():
-        pass
+    total = left()
+    while remaining := catch_up():
+        progress.report(max(total - remaining, 0), total)
 
 
 def rebuild() -> None:

@@ -12,13 +12,14 @@ from django.views.decorators.http import require_GET
 
 from audits.forms.changes import ChangeSearchForm, PeriodForm, RecordDaysForm
 from audits.models import IndexedChange, WatchPolicy
-from audits.trail import actors, display, evidence, indexing, registers, searching, unchecked, unusual
+from audits.trail import actors, backlog, display, evidence, indexing, registers, searching, unchecked, unusual
 from audits.trail.evidence import Evidence
 from audits.trail.recorded import Recorded
 from audits.views.change_columns import COLUMNS
 from common import exporting
 from common.paging import ListPage
 from common.views import answer_form, download
+from exchange import slow_requests
 from history import keyed_texts
 from history.links import Link
 from history.stories import Chapter
@@ -42,8 +43,12 @@ class ChangeListView(ListView):
         self.form = ChangeSearchForm(request.GET)
 
     def get(self, request: HttpRequest, **kwargs: Any) -> HttpResponse:
-        self.left, is_json = indexing.catch_up(), exporting.asks_json(request)
-        if (is_json or exporting.asked(request)) and not self.refusal and not self.errors:
+        is_json = exporting.asks_json(request)
+        makes_file = (is_json or exporting.asked(request)) and not self.refusal and not self.errors
+        if not makes_file:
+            self.left = backlog.before_page()
+        else:
+            self.left = backlog.before_file(request)
             if (rows := _few(self.listed, searching.MOST_IN_A_FILE)) is not None:
                 export = exporting.of(self.title, searching.COLUMNS, rows, self.today)
                 export = replace(export, conditions=self.get_conditions)
@@ -100,11 +105,13 @@ class ChangeListView(ListView):
 @require_GET
 def change_evidence(request: HttpRequest) -> HttpResponse:
     """検索の結果の証拠ファイル, with what stood before each of the changes."""
-    view = ChangeListView(left=indexing.catch_up())
+    view = ChangeListView(left=backlog.before_file(request))
     view.setup(request)
     rows = _few(view.listed, evidence.MOST)
     if rows is None or view.errors:
         return ChangeListView.as_view(refusal="" if view.errors else _too_many(evidence.MOST))(request)
+    if len(rows) > evidence.AT_ONCE:
+        slow_requests.continue_as_job(request)
     links = list(Link.objects.filter(sequence__in=[row.sequence for row in rows]).order_by("sequence"))
     every = list({link.sequence: link for link in [*links, *indexing.earlier(links)]}.values())
     return _answer_evidence(request, "検索結果", view.asked_for(), links, every, check(every))
@@ -161,7 +168,10 @@ def _states(recorded: Recorded, days: list[tuple[date | None, date]]) -> dict[st
 def record_evidence(request: HttpRequest, register: str, pk: int) -> HttpResponse:
     """記録別の変更履歴の証拠ファイル: all changes of one record, however many."""
     recorded = Recorded(register, pk, request.user)
-    links, chapters = recorded.links(), recorded.story.chapters
+    links = recorded.links()
+    if len(links) > evidence.AT_ONCE:
+        slow_requests.continue_as_job(request)
+    chapters = recorded.story.chapters
     return _answer_evidence(request, recorded.title, recorded.cover(), links, links, recorded.faults(links), chapters)
 
 
@@ -184,7 +194,8 @@ def _answer_evidence(
 @require_GET
 def unusual_changes(request: HttpRequest) -> HttpResponse:
     """要確認操作: without a second person or a procedure, corrected afterwards, at night, many at once."""
-    left, form = indexing.catch_up(), PeriodForm(request.GET)
+    left = backlog.before_page()
+    form = PeriodForm(request.GET)
     chosen = form.cleaned_data if form.is_valid() else {}
     until = chosen.get("until") or max(chosen.get("since") or date.min, timezone.localdate())
     since = chosen.get("since") or until - timedelta(days=unusual.DAYS)

@@ -30,7 +30,7 @@ class PaperGone(DomainError):
 
 def register_work() -> None:
     """Called once, while the application starts."""
-    jobs.register(KIND, work, name="資料の配布", repeatable=True, cancellable=True)
+    jobs.register(KIND, work, name="資料の配布", repeatable=True, cancellable=True, interactive=True)
 
 
 def start(

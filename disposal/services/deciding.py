@@ -1,33 +1,27 @@
-"""廃棄の決定: the head of the office decides the whole list at once; it is carried out whole or not at all."""
+"""廃棄の決定: the head of the office decides the whole list at once. `jobs` carries out a long one."""
 
-from collections import defaultdict
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from datetime import date
 from hashlib import sha256
 
-from django.core.cache import caches
 from django.db import transaction
-from django.db.models import Model, QuerySet
-from django.utils import timezone
 
+from common import write_lock
 from common.wareki import format_date
 from disposal import kinds
-from disposal.models import Disposal, DisposalItem, DisposalStatus, ItemStatus
-from disposal.running_out import run_out
+from disposal.models import Disposal, DisposalItem, DisposalStatus
+from disposal.running_out import Key, RunOut, run_out
+from disposal.services.destruction import ACTION, destroy
 from disposal.services.drawing_up import locked
 from disposal.sheets import CODE
-from files import issued, purposes
-from files.models import StoredFile
-from files.services import discard
-from files.using import in_use
+from files import issued
 from history.bulk import save_all_as
 from history.errors import DomainError
 from history.writing import Actor
 from organization import paper_approvals, rules
 from organization.models import Department
-from printing.caching import CACHE as PRINTS
 
-ACTION = "decide_disposal"
+NAME = "文書の廃棄"
 
 
 class NothingDue(DomainError):
@@ -95,13 +89,30 @@ def seal_of(items: Iterable[DisposalItem]) -> str:
     return sha256(",".join(str(pk) for pk in sorted(item.pk for item in items)).encode()).hexdigest()
 
 
-@transaction.atomic
 def decide_disposal(disposal: Disposal, *, seen: str, on: date, actor: Actor) -> Disposal:
     """廃棄の決定: destroy what is due on the list, and nothing when one of it cannot be destroyed.
 
     `seen`: the `seal_of` what was confirmed. Raises NotPermitted (also when it was decided before), NothingDue,
     ListChanged, DepartmentsAwaited, InUseAgain.
     """
+    prepare(disposal)
+    with write_lock.named_transaction(NAME):
+        disposal = record_decision(disposal, run_out(disposal), seen=seen, on=on, actor=actor)
+        for item in disposal.items.due():
+            destroy(item, on=on, actor=actor)
+        return record_end(disposal, on=on, actor=actor)
+
+
+def prepare(disposal: Disposal) -> None:
+    """Do the slow reading for the list's erasures. Call it outside their transactions."""
+    for code in set(disposal.items.due().values_list("kind", flat=True)):
+        kinds.get(code).prepare()
+
+
+def record_decision(
+    disposal: Disposal, expired: Mapping[Key, RunOut], *, seen: str, on: date, actor: Actor
+) -> Disposal:
+    """Check the list against `expired`, its `run_out`, and close it to changes. Raises as `decide_disposal`."""
     disposal = locked(disposal, actor, ACTION)
     items = list(disposal.items.due())
     if not items:
@@ -109,53 +120,15 @@ def decide_disposal(disposal: Disposal, *, seen: str, on: date, actor: Actor) ->
     if seen != seal_of(items):
         raise ListChanged
     require_confirmations(disposal, on)
-    still = {key for key, found in run_out(disposal).items() if found.years is not None}
+    still = {key for key, found in expired.items() if found.years is not None}
     if again := [item for item in items if (item.kind, item.document) not in still]:
         raise InUseAgain(again)
     note = paper_approvals.note_of(actor, ACTION, disposal)
-    for item in items:
-        kind = kinds.get(item.kind)
-        for stored in kind.erased_files(item.document) if kind.erased_files else ():
-            _count_destroyed(item, stored)
-        item.texts = kind.erase(item.document, on, actor) if kind.erase else 0
-        item.remains = kind.remains(item.document) if kind.remains else ""
-        item.status = ItemStatus.DISPOSED
-    _discard_files(items, actor)
-    save_all_as(items, actor, action=ACTION)
-    transaction.on_commit(caches[PRINTS].clear)  # what was printed before may show what is destroyed
-    disposal.store_as(actor, action=ACTION, reason=note, status=DisposalStatus.DECIDED, decided_on=on)
+    return disposal.store_as(actor, action=ACTION, reason=note, status=DisposalStatus.RUNNING)
+
+
+def record_end(disposal: Disposal, *, on: date, actor: Actor) -> Disposal:
+    """Issue the 廃棄の記録 of a locked list on which nothing is due any more."""
+    disposal.store_as(actor, action=ACTION, status=DisposalStatus.DECIDED, decided_on=on)
     issued.keep(CODE, disposal, actor=actor)
     return disposal
-
-
-def _discard_files(items: Sequence[DisposalItem], actor: Actor) -> None:
-    """廃棄するファイル: what only documents destroyed now or earlier name, or once named; each line counts its own."""
-    lines = {(item.kind, item.document): item for item in items}
-    owners: dict[int, set[DisposalItem]] = defaultdict(set)
-    given_up: dict[tuple[type[Model], str], QuerySet] = {}
-    for kind in kinds.all_kinds():
-        now = [item.document for item in items if item.kind == kind.code]
-        earlier = DisposalItem.objects.filter(kind=kind.code, status=ItemStatus.DISPOSED).values("document")
-        for holding in kind.holdings:
-            named = holding.model.history.exclude(**{holding.file: None})
-            of_now = named.filter(**{f"{holding.path}__in": now})
-            for document, file in of_now.values_list(holding.path, holding.file):
-                owners[file].add(lines[kind.code, document])
-            given_up[named.model, holding.file] = of_now | named.filter(**{f"{holding.path}__in": earlier})
-    gone = StoredFile.objects.filter(pk__in=owners.keys() - in_use(owners, given_up), discarded_at=None)
-    discarded = discard(gone, action=ACTION, actor=actor, at=timezone.now())
-    # Files are stored by their content, which stays while another row has the same.
-    living = StoredFile.objects.filter(discarded_at=None)
-    shared = set(living.filter(digest__in=[stored.digest for stored in discarded]).values_list("digest", flat=True))
-    for stored in [*discarded, *living.filter(pk__in=owners)]:
-        for item in owners[stored.pk]:
-            if stored.discarded_at is None or stored.digest in shared:
-                item.kept_files += 1
-            else:
-                _count_destroyed(item, stored)
-
-
-def _count_destroyed(item: DisposalItem, stored: StoredFile) -> None:
-    label = purposes.get(stored.purpose).label
-    item.files += 1
-    item.destroyed_files[label] = item.destroyed_files.get(label, 0) + 1

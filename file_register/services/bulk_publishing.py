@@ -5,10 +5,10 @@ from dataclasses import dataclass
 from datetime import date
 
 from django.core.exceptions import ValidationError
-from django.db import transaction
 from django.db.models import Exists, OuterRef
 from django.utils import timezone
 
+from common import write_lock
 from common.wareki import format_date
 from file_register import duties
 from file_register.kinds import FileStatus, PublicRegister
@@ -78,7 +78,7 @@ def digest(found: list[Candidate]) -> str:
     return hashlib.sha256(repr(seen).encode()).hexdigest()
 
 
-@transaction.atomic
+@write_lock.named_transaction("移行したファイルの一括公表")
 def publish_migrated_files(*, on: date, seen: str, actor: Actor, with_undecided: bool = False) -> list[PublicEntry]:
     """Put each of today's `candidates` into the register that the rule asks for, from `on`; all or none.
 

@@ -14,6 +14,7 @@ from django_tasks import task
 from administration.layouts.services import edit_layout
 from audits.models import TrailCheck
 from audits.services.trail_checks import check_trail
+from audits.trail import indexing
 from dispatches.models import ApprovalPolicy, Mode
 from dispatches.services.upgrade import register_issued
 from files import issued
@@ -84,7 +85,7 @@ def load_samples(ward: str, today: date) -> None:
 
 @task()
 def finish(ward: str, loaded_on: str) -> None:
-    """Issue last year's report and verify the trail. Both need the committed chain, and no first page needs them.
+    """Issue last year's report, verify and index the trail. All need the committed chain, and no first page needs them.
 
     The queue may run it twice, and a user may be quicker: what is done already stays.
     """
@@ -93,6 +94,7 @@ def finish(ward: str, loaded_on: str) -> None:
         reports.issue_last_report(scenario)
         if not TrailCheck.objects.exists():
             check_trail(in_full=True, actor=SYSTEM, begun_at=timezone.now())
+    indexing.complete()
 
 
 def _ask_for_approvals() -> None:

@@ -189,7 +189,7 @@ MFA_TOTP_ISSUER = "個人情報保護 台帳と審議"
 MFA_TOTP_TOLERANCE = 1  # clocks of telephones: half a minute to either side
 
 # Long work waits in the database for `bin/manage db_worker`, which bin/serve starts too.
-TASKS = {"default": {"BACKEND": "django_tasks_db.DatabaseBackend", "QUEUES": ["default"]}}
+TASKS = {"default": {"BACKEND": "django_tasks_db.DatabaseBackend", "QUEUES": ["default", "mail", "interactive"]}}
 CACHES = {
     # Shared by all processes and hosts: which codes were used already, how many were wrong.
     "default": {"BACKEND": "signin.caching.SharedCache"},

@@ -8,9 +8,9 @@ from collections.abc import Callable, Iterable, Mapping
 from datetime import date
 from typing import Any
 
-from django.db import transaction
 from django.utils import timezone
 
+from common import write_lock
 from history.bulk import save_all_as
 from history.errors import DomainError
 from history.writing import Actor, Write
@@ -51,7 +51,7 @@ def obstacle(change: OrganizationChange, today: date) -> str:
     return ""
 
 
-@transaction.atomic
+@write_lock.named_transaction("組織改正・異動の取消し")
 def cancel_change(change: OrganizationChange, *, actor: Actor, reason: str) -> list[Assignment]:
     """Returns the roles that were left as they are. Raises NotCancellable, LastAdministrator, ApprovalRequired."""
     write, today = Write(actor, change.cancel_action, reason), timezone.localdate()

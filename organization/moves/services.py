@@ -4,8 +4,8 @@ from collections.abc import Sequence
 from datetime import date
 
 from django.core.exceptions import ValidationError
-from django.db import transaction
 
+from common import write_lock
 from history.bulk import create_all_as, save_all_as
 from history.errors import DomainError
 from history.writing import Actor, Write
@@ -25,7 +25,7 @@ class PlanChanged(DomainError):
     default_message = "確認の後に、担当または組織が変更されました。内容を確認して、もう一度登録してください。"
 
 
-@transaction.atomic
+@write_lock.named_transaction("一括異動")
 def move_staff(lines: Sequence[Line], *, on: date, actor: Actor, reason: str, seen: str = "") -> OrganizationChange:
     """一括異動: all of the table or nothing. `seen` is the digest of the plan that was previewed.
 

@@ -1,4 +1,4 @@
-"""Whichever page saves a source says how many entries differ. An update takes effect on its day without a worker."""
+"""Whichever page saves a source says how many entries differ. A request queues the updates that are due."""
 
 import logging
 from collections.abc import Callable, Sequence
@@ -12,10 +12,10 @@ from django.http import HttpRequest, HttpResponseBase
 from django.utils import timezone
 
 from common.municipality import localize
-from history.writing import request_id
 from organization import rules
+from organization.http import SignedInRequest
 from organization.models import User
-from registry.copies import queries, services
+from registry.copies import jobs, queries, services
 from registry.copies.sources import SOURCES
 
 logger = logging.getLogger(__name__)
@@ -48,17 +48,19 @@ class CopiesMiddleware:
             _announce(request, request.user, saved)
         return response
 
-    def process_view(self, request: HttpRequest, *view: object) -> None:
-        """Where that fails the page is served as it is, and the office has the task."""
+    def process_view(self, request: SignedInRequest, *view: object) -> None:
+        """Where that fails the page is served as it is, and the worker's chore does the update."""
         due = getattr(request.user, "next_update_on", None) if hasattr(request, "is_visit") else None
         today = timezone.localdate()
-        if due and due <= today and self.tried != (today, due) and not connection.is_read_only:  # type: ignore[attr-defined]
+        if due is None or due > today:
+            return
+        request.has_due_update = True  # type: ignore[attr-defined]  # base.html says so
+        if self.tried != (today, due) and not connection.is_read_only:  # type: ignore[attr-defined]
             self.tried = today, due
             try:
-                with request_id(""):  # as for the worker: these writes are no part of the user's step
-                    services.complete_due_updates(today)
+                jobs.queue_due(today, request.user)
             except Exception:
-                logger.exception("due updates of entries could not be completed")
+                logger.exception("due updates of entries could not be queued")
 
 
 def _announce(request: HttpRequest, user: User, saved: Sequence[Model]) -> None:

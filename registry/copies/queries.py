@@ -35,25 +35,25 @@ def _read(source: type[Source], today: date, trail: Trail) -> Found:
 
 
 def waiting(today: date, trail: Trail | None = None) -> Found:
-    """Without those that the office has chosen for a day to come, or has decided to leave."""
-    return _without(outdated(today, trail=trail), today, scheduled=True)
+    """Without those that the office has chosen for an update that is still to be written, or has decided to leave."""
+    return _without(outdated(today, trail=trail), scheduled=True)
 
 
 def taken_care_of(today: date, sources: Iterable[type[Source]]) -> set[int]:
     """The entries that wait for one of `sources` in a task or for its day, and so need no task of their own."""
-    found = _without(outdated(today, sources), today, scheduled=False)
+    found = _without(outdated(today, sources), scheduled=False)
     current = [entries for cause, entries in found.items() if (cause.since or today) <= today]
     return {entry.identity for entries in current for entry in entries}
 
 
-def _without(found: Found, today: date, *, scheduled: bool) -> Found:
+def _without(found: Found, *, scheduled: bool) -> Found:
     if not found:
         return found
-    updates = EntryUpdate.objects.filter(Q(on__gt=today) | ~Q(kept=[]), is_undone=False)
+    updates = EntryUpdate.objects.filter(Q(completed_on=None) | ~Q(kept=[]), is_undone=False)
     settled = {
         (cause, key)
-        for cause, day, chosen, kept in updates.values_list("cause", "on", "chosen", "kept")
-        for key in (*kept, *(chosen if scheduled and day > today else ()))
+        for cause, completed_on, chosen, kept in updates.values_list("cause", "completed_on", "chosen", "kept")
+        for key in (*kept, *(chosen if scheduled and completed_on is None else ()))
     }
     left = {cause: [one for one in its if (cause.key, one.key) not in settled] for cause, its in found.items()}
     return {cause: entries for cause, entries in left.items() if entries}

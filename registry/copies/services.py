@@ -3,15 +3,12 @@
 Until its day an update writes no version, so it freezes no entry, and takes each as it is by then.
 """
 
-from collections import defaultdict
-from collections.abc import Collection, Iterable, Mapping, Sequence
+from collections.abc import Collection, Sequence
 from datetime import date
-from hashlib import sha256
 from typing import Any
 
 from django.core.exceptions import ValidationError
 from django.db import transaction
-from django.urls import reverse
 from django.utils import timezone
 
 from common import failures, progress
@@ -24,18 +21,17 @@ from notices.progress import Progress
 from notices.services import tell
 from organization import rules
 from organization.charge_holders import holders
-from organization.models import Department, Role, User
-from registry.copies import queries
-from registry.copies.sources import SOURCES, Cause, Entry, Source, copied_fields
-from registry.models import ActivityStatus, EntryUpdate
+from organization.models import Role, User
+from registry.copies import logs, queries, steps
+from registry.copies.logs import Logged
+from registry.copies.sources import Cause, Entry
+from registry.models import EntryUpdate
 from registry.procedure.effects import BuiltUpon, named
-from registry.procedure.registers import notify_departments
 from registry.procedure.steps import store
-from registry.transfers import undo_log
 
 UPDATE, UNDO = "update_entries", "undo_entry_update"
 JOB = "entry-update"
-Logged = Mapping[str, Any]  # what `EntryUpdate.undo_log` has of one entry
+_TITLE_LENGTH = 200
 
 
 @transaction.atomic
@@ -46,17 +42,28 @@ def update_entries(
 
     `cause` and the entries are given by their keys. Raises NotPermitted, ReasonRequired, and as `check`.
     """
+    update = record_update(cause=cause, chosen=chosen, on=on, reason=reason, actor=actor, kept=kept)
+    if on <= timezone.localdate():
+        standing = Progress(progress.report)
+        carry_out(update, actor, standing)
+        if standing.failures:
+            fault = "{item}に反映できません。{reason}".format_map(standing.failures[0])
+            raise DomainError(f"{fault}この登録の選択を外して、再度操作してください。")
+    return update
+
+
+def record_update(
+    *, cause: str, chosen: Collection[str], on: date, reason: str, actor: Actor, kept: Collection[str] = ()
+) -> EntryUpdate:
+    """Store the office's choice in the caller's transaction, and write no entry. Raises as `update_entries`."""
     rules.require_action(actor, UPDATE)
-    _lock((one.source, one.identity) for one in check(cause, [*chosen, *kept], on)[1])
-    found, entries = check(cause, [*chosen, *kept], on)
+    keys = {*chosen, *kept}
+    logs.lock((entry.source, entry.identity) for entry in check(cause, keys, on)[1])
+    found, _ = check(cause, keys, on)
     update = EntryUpdate(
         cause=cause, title=found.title, on=on, reason=reason.strip(), chosen=sorted(chosen), kept=sorted(kept)
     )
-    write = Write(actor, UPDATE, reason)
-    store(update, write)
-    if on <= timezone.localdate():
-        _complete(update, [one for one in entries if one.key in chosen], write)
-    return update
+    return store(update, Write(actor, UPDATE, reason))
 
 
 def check(cause: str, keys: Collection[str], on: date) -> tuple[Cause, list[Entry]]:
@@ -72,47 +79,18 @@ def check(cause: str, keys: Collection[str], on: date) -> tuple[Cause, list[Entr
 
 
 def complete_due_updates(today: date) -> None:
-    """For the housekeeping and for requests. The entries of one that fails are the office's task again."""
-    failures.each(list(EntryUpdate.objects.due(today).values_list("pk", flat=True)), _complete_due)
+    """Write the updates whose day has come. An entry that is refused is the office's task again."""
+    due = EntryUpdate.objects.due(min(today, timezone.localdate()))
+    failures.each(due, lambda update: carry_out(update, SYSTEM, Progress(progress.report)))
 
 
-@transaction.atomic
-def _complete_due(pk: int) -> None:
-    today = timezone.localdate()
-    if (update := EntryUpdate.objects.due(today).select_for_update().filter(pk=pk).first()) is None:
-        return
-
-    def chosen() -> list[Entry]:
-        return [one for one in queries.of_cause(queries.outdated(today), update.cause)[1] if one.key in update.chosen]
-
-    _lock((one.source, one.identity) for one in chosen())
-    _complete(update, chosen(), Write(SYSTEM, UPDATE, update.reason))
-
-
-def _complete(update: EntryUpdate, entries: Sequence[Entry], write: Write) -> None:
-    logged = []
-    for done, entry in enumerate(entries):
-        progress.report(done, len(entries))
-        logged.append(_update(entry, update.on, write))
-    progress.report(len(entries), len(entries))
-    logged = [one | {"state": state} for one, state in zip(logged, _states(logged), strict=True)]
-    store(update, write, completed_on=timezone.localdate(), undo_log={"entries": logged})
-    _notify(logged, f"に、{update.title}を反映しました（効力発生日：{format_date(update.on)}）。", write.actor)
-
-
-def _update(entry: Entry, on: date, write: Write) -> dict[str, Any]:
-    source, register = entry.source, entry.source.register
-    log = undo_log.UndoLog(Department(pk=entry.department), on, write)
-    try:
-        with source.publishing(entry.identity, write):
-            for pk, values in entry.versions.items():
-                if values:
-                    source.update(pk, values, log)
-    except ValidationError as refusal:
-        fault = f"{register.noun}「{entry.name}」に反映できません。{' '.join(refusal.messages)}"
-        raise DomainError(f"{fault}この登録の選択を外して、再度操作してください。") from refusal
-    own = {"identity": entry.identity, "name": entry.name, "department": entry.department}
-    return own | {"register": register.identity, "writes": log.entries}
+def carry_out(update: EntryUpdate, actor: Actor, standing: Progress) -> None:
+    """Do what is left of a due update, or of its undo."""
+    if update.is_undone:
+        reason = update.history.latest("history_id").history_change_reason
+        steps.reverse_entries(update, Write(actor, UNDO, reason), standing)
+    else:
+        steps.write_entries(update, Write(actor, UPDATE, update.reason), standing)
 
 
 @transaction.atomic
@@ -121,17 +99,22 @@ def undo_entry_update(update: EntryUpdate, *, reason: str, actor: Actor) -> Entr
 
     An entry that has changed since stays as it is. Raises NotPermitted, ReasonRequired, BuiltUpon.
     """
+    update = record_undo(update, reason=reason, actor=actor)
+    standing = Progress(progress.report)
+    carry_out(update, actor, standing)
+    if standing.failures:
+        raise BuiltUpon(f"{standing.failures[0]['item']}を元に戻せません。誤りは、各登録の画面で訂正してください。")
+    return update
+
+
+@transaction.atomic
+def record_undo(update: EntryUpdate, *, reason: str, actor: Actor) -> EntryUpdate:
+    """Store the undo, also of a half-finished update, and put no entry back yet. Raises as `undo_entry_update`."""
     rules.require_action(actor, UNDO)
-    update, write = EntryUpdate.objects.select_for_update().get(pk=update.pk), Write(actor, UNDO, reason)
-    _lock((_source_of(one), one["identity"]) for one in update.entries)
+    update = EntryUpdate.objects.select_for_update().get(pk=update.pk)
+    logs.lock((logs.source_of(entry), entry["identity"]) for entry in update.entries)
     returning, _ = undoable(update)
-    store(update, write, is_undone=True)
-    for done, one in enumerate(returning):
-        progress.report(done, len(returning))
-        with _source_of(one).publishing(one["identity"], write):
-            undo_log.reverse(one["writes"], write)
-    progress.report(len(returning), len(returning))
-    _notify(returning, f"への{update.title}の反映は、取り消されました。", actor)
+    steps.plan_undo(update, returning, Write(actor, UNDO, reason))
     return update
 
 
@@ -142,52 +125,12 @@ def undoable(update: EntryUpdate) -> tuple[list[Logged], list[Logged]]:
     written = [one for one in update.entries if one["writes"]]
     returning: list[Logged] = []
     staying: list[Logged] = []
-    for one, state in zip(written, _states(written), strict=True):
+    for one, state in zip(written, logs.states(written), strict=True):
         (returning if one["state"] == state else staying).append(one)
     if update.completed_on and not (returning or update.kept):
         changed = f"{named(one['name'] for one in staying)}は、反映の後に変更されています。" if staying else ""
         raise BuiltUpon(f"元に戻せる登録がありません。{changed}誤りは、各登録の画面で訂正してください。")
     return returning, staying
-
-
-def _source_of(one: Logged) -> type[Source]:
-    """The sources of one register write and publish alike."""
-    return next(source for source in SOURCES if source.register.identity == one["register"])
-
-
-def _states(logged: Sequence[Logged]) -> list[str]:
-    """For each entry, a digest of all that an undo relies on; a query for each register."""
-    versions: dict[tuple[str, int], list[object]] = defaultdict(list)
-    for register in {_source_of(one).register for one in logged}:
-        keys = [one["identity"] for one in logged if one["register"] == register.identity]
-        rows = register.model.objects.filter(**{f"{register.identity}__in": keys}).order_by("pk")
-        columns = ["pk", "status", "valid_from", "valid_to", "department", "replaces", *copied_fields(register.model)]
-        for identity, *values in rows.exclude(status=ActivityStatus.WITHDRAWN).values_list(register.identity, *columns):
-            versions[register.identity, identity].append(list(map(str, values)))
-    return [sha256(repr(versions[one["register"], one["identity"]]).encode()).hexdigest() for one in logged]
-
-
-def _lock(entries: Iterable[tuple[type[Source], int]]) -> None:
-    """As `Register.locked` does for one: the identity, then its versions; 業務 before files."""
-    keys = defaultdict(list)
-    for source, identity in entries:
-        keys[source.register].append(identity)
-    for register in sorted(keys, key=lambda one: one.identity):
-        identities = register.model._meta.get_field(register.identity).related_model.objects
-        versions = register.model.objects.filter(**{f"{register.identity}__in": keys[register]})
-        for rows in (identities.filter(pk__in=keys[register]), versions):
-            list(rows.select_for_update().order_by("pk").values_list("pk"))
-
-
-def _notify(logged: Iterable[Logged], words: str, actor: Actor) -> None:
-    """One notice for each department."""
-    by_department = defaultdict(list)
-    for one in logged:
-        by_department[one["department"]].append(one)
-    for pk, department in Department.objects.in_bulk(by_department).items():
-        its = by_department[pk]
-        url = reverse(_source_of(its[0]).register.page, args=[its[0]["identity"]])
-        notify_departments([department], f"登録{named(one['name'] for one in its)}{words}", url, actor)
 
 
 def tell_office(cause: Cause, entries: Sequence[Entry]) -> None:
@@ -202,16 +145,31 @@ def tell_office(cause: Cause, entries: Sequence[Entry]) -> None:
 def start_job(title: str, *, actor: User, **arguments: object) -> Job:
     """Either service as a job, with its arguments as JSON. A second click finds the job of the first."""
     under_way = Job.objects.filter(kind=JOB, owner=actor, state__in=UNFINISHED)
-    same = next((job for job in under_way if job.arguments == arguments), None)
-    return same or jobs.start(JOB, title=title, owner=actor, arguments=arguments)
+    same = next((job for job in under_way if arguments.items() <= job.arguments.items()), None)
+    return same or jobs.start(JOB, title=title[:_TITLE_LENGTH], owner=actor, arguments=arguments)
 
 
-def work(job: Job, standing: Progress, reason: str, undone: int | None = None, **arguments: Any) -> None:
-    """The job: all entries or none."""
-    with progress.listening(standing.step), jobs.completing(job, standing):
-        if undone is None:
-            on = date.fromisoformat(arguments.pop("on"))
-            update = update_entries(on=on, reason=reason, actor=job.owner, **arguments)
-        else:
-            update = undo_entry_update(EntryUpdate.objects.get(pk=undone), reason=reason, actor=job.owner)
-        job.message, job.result_url = update.outcome, update.get_absolute_url()
+def work(
+    job: Job, standing: Progress, reason: str, undone: int | None = None, update: int | None = None, **arguments: Any
+) -> None:
+    """Do the job. It has the number of an update or of an `undone` one, or else the arguments of `update_entries`."""
+    if undone is not None:
+        row = EntryUpdate.objects.get(pk=undone)
+        if not row.is_undone:
+            row = record_undo(row, reason=reason, actor=job.owner)
+    elif update is not None:
+        row = EntryUpdate.objects.get(pk=update)
+    else:
+        on = date.fromisoformat(arguments.pop("on"))
+        queries.outdated(timezone.localdate())  # fills the memo before the lock is taken
+        with transaction.atomic():
+            row = record_update(on=on, reason=reason, actor=job.owner, **arguments)
+            # Not on `job`, which is saved again after a failure: the number must roll back with its row.
+            Job.objects.filter(pk=job.pk).update(arguments=job.arguments | {"update": row.pk})
+        job.refresh_from_db(fields=["arguments"])
+    is_scheduled = undone is None and not arguments
+    is_due = not row.is_undone and row.on <= timezone.localdate()
+    if undone is not None or is_due:
+        carry_out(row, SYSTEM if is_scheduled else job.owner, standing)
+    job.message = row.outcome
+    job.result_url = row.get_absolute_url()

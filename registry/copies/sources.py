@@ -123,12 +123,14 @@ class Source:
         label = str(self.register.model._meta.get_field(name).verbose_name)
         return Outdated(cause, {name: new}, Line(label, getattr(held, name), new))
 
-    def entries(self, today: date) -> dict[Cause, list[Entry]]:
+    def entries(self, today: date, identity: int | None = None) -> dict[Cause, list[Entry]]:
         """Those that are outdated today or will be. Most versions say the same, so one narrow query finds none."""
         if not self.has_changed:
             return {}
         columns, days = [*self.fields, *self.reads], sorted({today, *(day for day in self.days if day > today)})
         rows = self.rows(today).order_by()
+        if identity is not None:
+            rows = rows.filter(**{self.register.identity: identity})
         said = rows.values(*columns).distinct()
         suspects = {tuple(values.values()) for values in said if any(self._found(Row(**values), days))}
         if not suspects:

@@ -17,7 +17,7 @@ from django.views.decorators.http import require_safe
 from notices.models import Job
 from organization.http import SignedInRequest
 from organization.models import Department
-from registry.copies import queries, services
+from registry.copies import jobs, queries, services
 from registry.copies.sources import Cause, Entry
 from registry.models import EntryUpdate
 from registry.procedure.effects import BuiltUpon, named
@@ -35,7 +35,7 @@ RECENT = timedelta(days=31)  # an older change is proposed from today, so that p
 def entry_update_list(request: SignedInRequest) -> HttpResponse:
     """The causes that wait, and the updates, newest first."""
     waiting = [(cause, queries.counted(its)) for cause, its in queries.waiting(timezone.localdate()).items()]
-    updates = EntryUpdate.objects.order_by("-pk")
+    updates = EntryUpdate.objects.prefetch_related("steps").order_by("-pk")
     return render(request, "registry/entry_update_list.html", {"waiting": waiting, "updates": updates})
 
 
@@ -139,9 +139,9 @@ class UndoEntryUpdateView(StepView):
 
     def perform(self, form: UndoForm) -> EntryUpdate | Job:
         reason = form.cleaned_data["reason"]
-        if len(services.undoable(self.object)[0]) <= AT_ONCE:
+        if not self.object.is_being_undone and len(services.undoable(self.object)[0]) <= AT_ONCE:
             return services.undo_entry_update(self.object, reason=reason, actor=self.user)
-        return services.start_job(f"{self.object}の取消し", undone=self.object.pk, reason=reason, actor=self.user)
+        return jobs.start_undo(self.object, reason=reason, actor=self.user)
 
 
 urlpatterns = in_menu(

@@ -18,7 +18,7 @@ from registry.models.activities import (
 )
 from registry.models.custom_fields import CustomField
 from registry.models.dismissals import Dismissal
-from registry.models.entry_updates import EntryUpdate
+from registry.models.entry_updates import EntryUpdate, EntryUpdateStep
 from registry.models.plan_changes import PlanChange
 from registry.models.transfers import ActivityTransfer
 
@@ -37,6 +37,7 @@ __all__ = [
     "CustomField",
     "Dismissal",
     "EntryUpdate",
+    "EntryUpdateStep",
     "FiledVersion",
     "NoticeException",
     "OfVersion",

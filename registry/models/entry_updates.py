@@ -5,6 +5,7 @@ from typing import Any, Self
 
 from django.db import models
 from django.urls import reverse
+from django.utils import timezone
 
 from common.wareki import format_date
 from history.models import TrackedModel, TrackedQuerySet
@@ -16,6 +17,10 @@ class EntryUpdateQuerySet(TrackedQuerySet):
     def due(self, day: date) -> Self:
         """Those whose day has come and whose entries are still to be written, the earliest first."""
         return self.filter(is_undone=False, completed_on=None, on__lte=day).order_by("on", "pk")
+
+    def unfinished(self, day: date) -> Self:
+        """Return the due updates, and those whose undo or whose notices are not finished."""
+        return self.due(day) | self.filter(pk__in=EntryUpdateStep.objects.values("update"))
 
 
 class EntryUpdate(TrackedModel):
@@ -47,14 +52,48 @@ class EntryUpdate(TrackedModel):
     @property
     def entries(self) -> list[dict[str, Any]]:
         """What was written onto each."""
+        if self.completed_on is None and not self.is_undone:
+            return [step.undo_log for step in self.steps.all()]
         return list(self.undo_log.get("entries", ()))
+
+    @property
+    def is_being_undone(self) -> bool:
+        """Say whether entries still wait to be put back."""
+        return self.is_undone and any(not step.is_done for step in self.steps.all())
 
     @property
     def outcome(self) -> str:
         """Where it stands, in a sentence."""
+        if self.is_being_undone:
+            states = [step.is_done for step in self.steps.all()]
+            return f"取消しの処理中です（{len(states):,}件中{sum(states):,}件）。"
         if self.is_undone:
             return "一括反映を取り消しました。"
         done = f"{len(self.entries):,}件に反映しました。"
         coming = f"{format_date(self.on)}に、{len(self.chosen):,}件に反映します。"
+        if self.on <= timezone.localdate():
+            coming = f"反映の処理中です（{len(self.chosen):,}件中{len(self.entries):,}件）。"
         words = (done if self.completed_on else coming) if self.chosen else ""
         return words + (f"{len(self.kept):,}件を対応不要としました。" if self.kept else "")
+
+
+class EntryUpdateStep(models.Model):
+    """One entry of an update or an undo that is under way. It is deleted once its department has been notified.
+
+    Not tracked: the update's own `undo_log` gets all of them at the end, and would grow the trail with each one.
+    """
+
+    update = models.ForeignKey(EntryUpdate, models.PROTECT, related_name="steps", verbose_name="変更の一括反映")
+    register = models.CharField("台帳", max_length=20)
+    identity = models.PositiveBigIntegerField("登録の管理番号")
+    undo_log = models.JSONField("取消しのための控え")
+    is_done = models.BooleanField("処理済み")
+
+    class Meta:
+        verbose_name = "一括反映の途中経過"
+        verbose_name_plural = "一括反映の途中経過"
+        ordering = ["pk"]
+        constraints = [models.UniqueConstraint(name="entryupdatestep_once", fields=["update", "register", "identity"])]
+
+    def __str__(self) -> str:
+        return str(self.undo_log["name"])

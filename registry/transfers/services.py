@@ -16,6 +16,7 @@ from django.db.models import Model, QuerySet
 from django.urls import reverse
 from django.utils import timezone
 
+from common import write_lock
 from common.wareki import format_date
 from history.errors import DomainError
 from history.versions import VersionModel
@@ -98,7 +99,7 @@ def transfer_activity(
     return transfer
 
 
-@transaction.atomic
+@write_lock.named_transaction("業務の移管")
 def complete_activity_transfer(transfer: ActivityTransfer, *, actor: Actor) -> ActivityTransfer:
     """移管の実施: move what hangs on the business, once its day has come. Raises NotTransferable."""
     write = Write(actor, "complete_activity_transfer", transfer.reason)
@@ -110,7 +111,7 @@ def complete_activity_transfer(transfer: ActivityTransfer, *, actor: Actor) -> A
 
 def complete_due_transfers(day: date) -> None:
     """For the housekeeping and for requests. One that is refused holds no other back, and the office is told."""
-    for transfer in ActivityTransfer.objects.due(day):
+    for transfer in write_lock.in_turns(ActivityTransfer.objects.due(day)):
         # NotTransferable: another process has just completed it.
         with refusal_reported(transfer.activity), suppress(NotTransferable):
             complete_activity_transfer(transfer, actor=SYSTEM)

@@ -13,7 +13,7 @@ from hypothesis import strategies as st
 
 from audits.forms.changes import ChangeSearchForm
 from audits.models import TrainingKind
-from audits.trail import indexing, searching
+from audits.trail import backlog, indexing, searching
 from history.links import Link
 from history.writing import SYSTEM
 from organization.models import Role
@@ -135,6 +135,7 @@ def test_an_empty_result_and_its_file_say_what_was_not_searched(people, monkeypa
     auditor = signed_in(Role.AUDITOR)
     end_transaction()
     monkeypatch.setattr(indexing, "AT_ONCE", 1)
+    monkeypatch.setattr(backlog, "ON_A_PAGE", 1)
     asked = {"q": "どこにもない語", "until": "2020-01-01"}
     why = auditor.get(LIST, asked).context["list"]["empty"]["why"]
     assert [words for words in ("暗号化", "より前の変更", "新しい変更", "閲覧") if words not in why] == []

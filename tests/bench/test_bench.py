@@ -118,6 +118,15 @@ def test_prints_each_line_once_with_ratios_of_the_same_run_and_leaves_no_databas
     assert _databases_of_benches() == []
 
 
+@pytest.mark.sweep
+@pytest.mark.django_db
+def test_the_waits_during_jobs_are_measured_alone() -> None:
+    run = _bench("--jobs", "--rows", "5", "--format", "json")
+    assert run.returncode == 0, run.stderr
+    names = [line["name"].partition("の間")[0].partition("（")[0] for line in json.loads(run.stdout)["lines"]]
+    assert names == ["文書の廃棄", "変更の一括反映", "原本の読取り"]
+
+
 def _check(line: dict) -> None:
     assert list(line) == KEYS
     assert line["database"] == connection.vendor

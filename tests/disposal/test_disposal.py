@@ -286,6 +286,15 @@ class TestWithAFileThatRanOut:
             assert ("保存終了（廃棄なし）" in page, "廃棄済" in page, "廃棄しました" in page) == (True, False, False)
             assert "廃棄ずみ" in client.get(url, {"export": "csv-utf8"}).getvalue().decode("utf-8-sig")
 
+    def test_a_file_that_documents_of_one_list_share_counts_as_destroyed_for_each(self, ward):
+        clerk, head, five, _ = ward
+        Attachment(proposal=filed(five), name="写し", file=StoredFile.objects.get()).save_as(
+            SYSTEM, action="edit_attachment"
+        )
+        filed(five, CONTENTS[0])
+        disposal = decide(draw_up_disposal(on=ON, actor=clerk), head)
+        assert [row["destroyed"] for row in sheet_values(disposal)["items"]] == ["ファイル1件（資料の添付1件）"] * 3
+
     def test_the_lists_take_the_same_statements_for_any_number_of_rows(self, client, ward):
         clerk, *_ = ward
         client.force_login(clerk)

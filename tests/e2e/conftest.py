@@ -123,7 +123,7 @@ class WardOffice:
     def work(self):
         """Do the jobs that wait, without the housekeeping with which a worker starts: it indexes the whole trail."""
         self.settle()
-        call_command(db_worker.Command(), batch=True, interval=0, startup_delay=False, verbosity=0)
+        call_command(db_worker.Command(), queue_name="*", batch=True, interval=0, startup_delay=False, verbosity=0)
 
     def close(self):
         """Close every window, and let the server finish what they asked."""

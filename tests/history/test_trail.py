@@ -31,6 +31,7 @@ EXEMPT = {
     "notices.Notice": "a line to one person about something that has its own history",
     "notices.Reminder": "only keeps a notice from being sent twice",
     "organization.SavedList": "one person's own filters of a list: they change nothing but that screen",
+    "registry.EntryUpdateStep": "how far an update is; the entries and the update have their own history",
     "reports.PresumedCompletion": "written once by a migration; what the office declares is tracked and overrides it",
     "signin.Session": "who sits where now; that somebody signed in is noted by django-axes",
     "signin.SharedNote": "a cache: codes that were used, how many were wrong, which tasks a user has seen",
@@ -50,6 +51,8 @@ ALLOWED_WRITES = {
     "history/bulk.py": {"bulk_create"},  # leaves the history rows itself
     "notices/services.py": {"update"},  # Notice, exempt above
     "web/tasks/reminders.py": {"bulk_create"},  # Reminder, exempt above
+    "registry/copies/services.py": {"update"},  # Job, exempt above
+    "registry/copies/steps.py": {"bulk_create"},  # EntryUpdateStep, exempt above
     "home/demo/loading.py": {"update"},  # Notice, exempt above
     "bench/imports.py": {"bulk_create"},  # the baseline, in a database that is thrown away
     "organization/saved_lists.py": {"update_or_create"},  # SavedList, exempt above

@@ -1,6 +1,7 @@
 """書き込み中のデータベース: SQLite lets one write at a time; who waited in vain is told so, whatever they did."""
 
 import sqlite3
+import time
 import uuid
 from concurrent.futures import ThreadPoolExecutor
 
@@ -10,6 +11,7 @@ from django.db import OperationalError, connection
 from django.test import Client, RequestFactory
 from django.urls import reverse
 
+from common import write_lock
 from exchange.models import ImportRun
 from home import errors
 from organization.models import Role
@@ -20,7 +22,7 @@ pytestmark = pytest.mark.both_engines
 
 
 WRITERS, TIMES = 16, 4
-WORDS = "大量のデータを取込み中です。しばらくして、もう一度お試しください。"
+WORDS = "他の利用者の操作またはサーバーの保守作業が、データベースに書込み中です。しばらくして、もう一度お試しください。"
 
 
 @pytest.mark.only_on("sqlite")  # PostgreSQL lets many write at once
@@ -54,7 +56,7 @@ def test_of_sixteen_people_who_save_at_once_nobody_hears_that_it_is_locked():
 
     def save(writer):
         try:
-            forms = [{"name": f"相手方{writer}-{time}", "token": uuid.uuid4(), "lock": 0} for time in range(TIMES)]
+            forms = [{"name": f"相手方{writer}-{turn}", "token": uuid.uuid4(), "lock": 0} for turn in range(TIMES)]
             return [clients[writer].post(reverse("create_partner"), form).status_code for form in forms]
         finally:
             connection.close()
@@ -87,3 +89,32 @@ def test_what_was_typed_comes_back_to_be_sent_again_but_no_password():
     assert '<textarea name="name" hidden>\n&lt;b&gt;練馬&lt;/b&gt;\n印刷</textarea>' in page
     assert '<textarea name="csrfmiddlewaretoken" hidden>\nas it came</textarea>' in page
     assert "<form" not in refused({"username": "kansa", "password": "secret"})
+
+
+@pytest.mark.only_on("sqlite")
+@pytest.mark.django_db
+def test_the_page_names_the_work_only_while_that_holds_the_lock():
+    with write_lock.named_transaction("データの取込み"):
+        assert "「データの取込み」の処理が" in refused({})
+    assert "取込み" not in refused({})
+
+
+@pytest.mark.only_on("sqlite")
+@pytest.mark.django_db(transaction=True)
+def test_a_writer_who_waits_comes_before_the_end_of_work_in_turns():
+    def save():
+        try:
+            person(Role.CLERK)
+        finally:
+            connection.close()
+
+    with ThreadPoolExecutor(1) as clerk:
+        for turn in write_lock.in_turns(range(20)):
+            with write_lock.named_transaction("文書の廃棄"):
+                if turn == 0:
+                    saving = clerk.submit(save)
+                if saving.done():
+                    break
+                time.sleep(write_lock.TURN)
+        assert saving.done()
+    saving.result()

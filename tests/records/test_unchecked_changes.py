@@ -6,7 +6,7 @@ import pytest
 from django.urls import reverse
 from django.utils import timezone
 
-from audits.trail import indexing, unchecked
+from audits.trail import backlog, indexing, unchecked
 from councils.meetings.services.convening import convene_meeting
 from dispatches.models import Dispatch, Mode
 from dispatches.services.issues import Particulars
@@ -159,7 +159,7 @@ def test_nothing_found_is_said_only_of_what_was_searched(client, monkeypatch):
     client.force_login(person(Role.AUDITOR))
     url, nothing, later = reverse("unusual_changes"), "該当する操作はありません", timezone.localdate() + timedelta(5)
     end_transaction()
-    monkeypatch.setattr(indexing, "AT_ONCE", 1)
+    monkeypatch.setattr(backlog, "ON_A_PAGE", 1)
     assert nothing not in client.get(url).text
     monkeypatch.undo()
     indexing.complete()

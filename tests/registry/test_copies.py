@@ -14,11 +14,13 @@ from common.wareki import format_date
 from disclosures.models import ExecutionPolicy
 from file_register import services as files
 from file_register.defaults import starting_values
-from file_register.models import PersonalFileVersion, PublishedState
-from history.errors import ReasonRequired, StalePage
+from file_register.models import PersonalFileVersion, PublicEntry, PublishedState
+from history.errors import DomainError, ReasonRequired, StalePage
+from history.signals import rows_written
 from history.writing import SYSTEM
 from notices import jobs
 from notices.models import Job, JobState, Notice
+from notices.progress import Progress
 from organization.models import OrganizationChange, Role, Ward
 from organization.moves.cancellations import cancel_change
 from organization.reorganizing import NewDepartment, reorganize
@@ -28,7 +30,7 @@ from records.contracts.services.partners import create_partner, edit_partner
 from records.contracts.services.successions import succeed_partner
 from registry import services as activities
 from registry.copies import queries, views
-from registry.copies.services import complete_due_updates, undo_entry_update, update_entries
+from registry.copies.services import carry_out, complete_due_updates, start_job, undo_entry_update, update_entries
 from registry.models import ActivityVersion, EntryUpdate
 from registry.procedure.effects import BuiltUpon
 from registry.transfers.services import transfer_activity
@@ -45,6 +47,7 @@ from web.tasks.reminders import send_all
 pytestmark = pytest.mark.django_db
 TODAY, APRIL = date(2026, 3, 2), date(2026, 4, 1)
 OLD, NEW, OWN = "総務部情報公開課", "総務部情報公開課（西庁舎10階）", "収納課の窓口"
+UNFINISHED = "変更の一括反映が、まだ完了していません。"
 REASON = "庁舎の移転のため"
 
 
@@ -138,7 +141,11 @@ def test_c7_a_section_moves_to_another_division_on_a_day_to_come(w, travel):
     changed_file(w.first, TODAY, scope="滞納者")  # nothing is frozen until then
     files.correct_file_entry(w.first.file, on=TODAY, actor=SYSTEM)
     travel(APRIL)
-    Visitor(w.clerk).open(reverse("home"))  # no worker runs
+    for _ in range(2):
+        assert UNFINISHED in Visitor(w.clerk).open(reverse("home")).response.text
+    assert (said(w.second).section_name, waiting()) == ("区民部 収納課", {})
+    jobs.run(Job.objects.get(owner=w.office).pk)
+    assert UNFINISHED not in Visitor(w.clerk).open(reverse("home")).response.text
     for version in (said(w.first), said(w.second)):
         assert (version.department, version.section_name, version.valid_from) == (successor, "総務部 収納課", APRIL)
     assert (said(w.first).scope, said(w.second, TODAY).section_name) == ("滞納者", "区民部 収納課")
@@ -371,6 +378,47 @@ def test_many_entries_are_a_job_and_a_page_that_is_outdated_is_refused(w, monkey
     office.press(page, page.primary()[0], {"reason": "誤り"})
     jobs.run(Job.objects.latest("pk").pk)
     assert not PersonalFileVersion.objects.as_of(TODAY).filter(request_office=NEW).exists()
+
+
+def run_interrupted(w, travel, interruption):
+    """Carry out an update of both files, with `interruption(update)` between the two."""
+    move_counter(valid_from=APRIL)
+    scheduled = update(w, on=APRIL)
+    travel(APRIL)
+    carry_out(scheduled, SYSTEM, Progress(lambda done, total: done == 1 and interruption(scheduled)))
+
+
+def test_a_draft_that_is_begun_while_the_job_runs_is_updated_too(w, travel):
+    run_interrupted(w, travel, lambda running: change_of(w.second, scope="下書き"))
+    assert (w.second.file.versions.get(scope="下書き").request_office, waiting()) == (NEW, {})
+
+
+def test_an_undo_stops_the_running_job(w, travel):
+    run_interrupted(w, travel, lambda running: undo_entry_update(running, reason="誤り", actor=w.office))
+    assert [said(file).request_office for file in (w.first, w.second)] == [OLD, OLD]
+
+
+def test_a_refused_entry_ends_the_service_but_a_job_names_it_and_goes_on(w, request):
+    def refuse_second(rows, **kwargs):
+        if rows[0].file_id == w.second.file_id:
+            raise ValidationError("長すぎます。")
+
+    move_counter()
+    rows_written.connect(refuse_second, sender=PublicEntry)
+    request.addfinalizer(lambda: rows_written.disconnect(refuse_second, sender=PublicEntry))
+    with refused(DomainError, "「滞納簿」に反映できません。長すぎます。"):
+        update(w)
+    ((cause, entries),) = queries.waiting(TODAY).items()
+    chosen = [entry.key for entry in entries]
+    jobs.run(start_job("反映", cause=cause.key, chosen=chosen, on=str(TODAY), reason=REASON, actor=w.office).pk)
+    assert Job.objects.get().failures == [{"item": "個人情報ファイル「滞納簿」", "reason": "長すぎます。"}]
+    assert waiting() == {"窓口の変更": ["滞納簿"]}
+
+
+def test_an_undo_that_an_earlier_release_queued_is_done(w):
+    move_counter()
+    jobs.run(start_job("取消し", undone=update(w).pk, reason="誤り", actor=w.office).pk)
+    assert said(w.first).request_office == OLD
 
 
 def test_the_page_proposes_the_day_of_a_change_to_come(w):

@@ -106,9 +106,14 @@ def processes_of(folder: Path) -> list[int]:
     return found
 
 
+def parent_of(pid: int) -> int:
+    return int(Path(f"/proc/{pid}/stat").read_text().rpartition(")")[2].split()[1])
+
+
 def worker_of(folder: Path) -> int:
-    """The process that does the long work: in the process group of its keeper, which leads it."""
-    (worker,) = [pid for pid in processes_of(folder) if os.getpgid(pid) not in {pid, os.getsid(pid)}]
+    """The process that does the long work: its keeper leads its process group, and is a child of the server."""
+    kept = [pid for pid in processes_of(folder) if os.getpgid(pid) not in {pid, os.getsid(pid)}]
+    (worker,) = [pid for pid in kept if parent_of(os.getpgid(pid)) not in kept]
     return worker
 
 

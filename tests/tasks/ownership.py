@@ -82,7 +82,8 @@ STATES = {
     "records.RenewalBatch": States("approved withdrawn"),
     "records.Survey": States("closed", through=lambda row: row.sheets.all()),
     "records.SurveySheet": States("submitted unanswered"),
-    "disposal.Disposal": States("decided", Q(items__status="due"), lambda row: row.items.all()),
+    # The worker finishes a running one, and its failure is a task on 稼働状況.
+    "disposal.Disposal": States("running decided", Q(items__status="due"), lambda row: row.items.all()),
     "disposal.DisposalItem": States(
         "unfilled extended out disposed", through=lambda row: [row.disposal, *row.disposal.items.all()]
     ),

@@ -13,6 +13,7 @@ pytestmark = pytest.mark.filterwarnings("ignore::DeprecationWarning")  # a relea
 TASKS = [
     *(f"notices.tasks.run_{name}" for name in ("chore", "hourly", "job", "nightly")),
     *(f"notices.tasks.send_{name}" for name in ("digest", "notice", "text")),
+    "audits.trail.backlog.index_more",
     "files.private.delete_expired",
     "files.gate.services.inspect_later",
     "files.gate.exposures.inspect_sent",
@@ -22,6 +23,7 @@ TASKS = [
 JOB_KINDS = [
     *("check_import", "apply_import", "slow-request", "first-passwords", "batch-print", "trail-check"),
     *("redaction-check", "redaction-copy", "read-originals", "burn-copy", "council-packet", "entry-update"),
+    "disposal",
 ]
 PATHS = [
     "home.health.log_lines.JsonLine",

@@ -29,6 +29,7 @@ class Command(ProjectCommand):
         parser.add_argument("--rounds", type=int, default=ROUNDS, help=f"各項目を測る回数の上限（初期値: {ROUNDS}）")
         parser.add_argument("--format", choices=["table", "json"], default="table", help="出力の形（初期値: table）")
         parser.add_argument("--site", action="store_true", help="公表サイトの出力のみ測ります")
+        parser.add_argument("--jobs", action="store_true", help="一括処理の間の保存とメールの待ち時間のみ測ります")
         parser.add_argument("--save", action="store_true", help="結果と図を docs/bench に残します")
 
     @tidy_on_term()
@@ -38,15 +39,17 @@ class Command(ProjectCommand):
             raise CommandError("--rows と --rounds は 1 以上で指定してください。")
         if options["save"] and settings.IS_INSTALLED:
             raise CommandError("--save はリポジトリの中でのみ使えます。結果は --format json で出力してください。")
-        if options["save"] and options["site"]:
+        if options["save"] and (options["site"] or options["jobs"]):
             raise CommandError("--save は、すべての項目を測るときに指定してください。")
-        from bench import run
+        from bench import run, waits
 
         rows, rounds = options["rows"], options["rounds"]
         try:
             with throw_away_database(), own_files():
                 machine = this_machine()
                 measure = run.site_lines if options["site"] else run.lines
+                if options["jobs"]:
+                    measure = waits.lines
                 result = Result.of(list(measure(rows, rounds)), rows=rows, rounds=rounds, machine=machine)
         except DatabaseError as error:
             raise CommandError(f"測定用のデータベースを使えません: {error}") from error

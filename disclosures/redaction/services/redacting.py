@@ -41,7 +41,7 @@ class Check:
 
 def register_jobs() -> None:
     """Called while the applications start."""
-    jobs.register(CHECK, _work_check, name="墨塗りの検査", repeatable=True, cancellable=True)
+    jobs.register(CHECK, _work_check, name="墨塗りの検査", repeatable=True, cancellable=True, interactive=True)
     jobs.register(FLATTEN, _work_flatten, name="交付用の写しの作成", repeatable=True, cancellable=True)
 
 

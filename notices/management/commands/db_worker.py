@@ -3,21 +3,26 @@
 import logging
 import signal
 from collections.abc import Iterator
-from contextlib import contextmanager
+from contextlib import ExitStack, contextmanager
+from functools import partial
 from typing import Any
 
 from django.core.management import CommandError
+from django.db import OperationalError
 from django.db.migrations.recorder import MigrationRecorder
 from django.db.models.signals import pre_save
 from django.utils import timezone
 from django_tasks_db.compat import TASKS_LOGGER
 from django_tasks_db.management.commands import db_worker
 from django_tasks_db.models import DBTaskResult
+from django_tasks_db.utils import is_locked_database_exception
 
 from common import newer
 from history import keys
-from notices import hourly, housekeeping, nightly, queue, shutdown
+from notices import hourly, housekeeping, jobs, nightly, queue, shutdown
 from notices.life import signs
+from notices.workers import queues
+from notices.workers.keeper import Keeper
 
 REFUSED = 3  # the exit status with which the server refuses, too
 
@@ -40,15 +45,35 @@ class Command(db_worker.Command):
             raise CommandError(f"起動できません: {''.join(refusals)}", returncode=REFUSED)
         keys.require_fitting()
         queue.recover_chores()
-        signal.signal(signal.SIGTERM, shutdown.stop)  # until the library's worker listens itself
-        with signs().of_worker(), _on_these_tables():
+        serves_all = options["queue_name"] in (queues.DEFAULT, "*") and not options["exclude_queues"]
+        if queues.DEFAULT in options["queue_name"].split(","):  # which held all work in earlier releases
+            options["queue_name"] = "*"
+        with _on_these_tables(), ExitStack() as running:
+            if serves_all and not (options["batch"] or options["max_tasks"] or options["reload"]):
+                for name in queues.RESERVED:
+                    keeper = Keeper(partial(self._serve_reserved, name, options))
+                    keeper.start()
+                    running.callback(keeper.stop)
+            signal.signal(signal.SIGTERM, shutdown.stop)  # until the library's worker listens itself
+            running.enter_context(signs().of_worker())
             housekeeping.tidy(timezone.now())
-            if options["batch"]:
-                hourly.plan(timezone.now())
-            else:
+            if not options["batch"]:
                 nightly.plan(timezone.now())
-                hourly.plan_start(timezone.now())
+            hourly.plan(timezone.now())
             super().handle(*args, **options)
+
+    def _serve_reserved(self, name: str, options: dict[str, object]) -> None:
+        """Serve one queue in a forked process, without the chores."""
+        own = {"queue_name": name, "worker_id": f"{name}-{options['worker_id']}"[:64]}
+        while True:
+            try:
+                jobs.note_interrupted()
+                super().handle(**options | own)
+                return
+            except OperationalError as error:
+                # An import holds SQLite's lock for longer than a connection waits, which the library does not expect.
+                if not is_locked_database_exception(error):
+                    raise
 
 
 @contextmanager

@@ -10,7 +10,7 @@ from django.core.exceptions import ValidationError
 from django.db import transaction
 from django.utils import timezone
 
-from common import fiscal_year
+from common import fiscal_year, write_lock
 from common.wareki import format_date
 from history import bulk
 from history.errors import DomainError
@@ -119,7 +119,7 @@ def submit_renewal(batch: RenewalBatch, *, actor: User) -> RenewalBatch:
     return _approve(batch, None, "submit_renewal", actor)
 
 
-@transaction.atomic
+@write_lock.named_transaction("年度更新の承認")
 def approve_renewal(batch: RenewalBatch, *, actor: User, version: str | None = None) -> RenewalBatch:
     """課長の承認. A contract that was changed, ended or transferred since the request is left out.
 

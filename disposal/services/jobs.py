@@ -1,0 +1,76 @@
+"""The disposal as a job. Each document is a transaction, and the states of the lines say where to go on."""
+
+from datetime import date, datetime
+from functools import partial
+
+from django.db import transaction
+from django.utils import timezone
+
+from common import failures, write_lock
+from disposal import kinds
+from disposal.models import Disposal, DisposalItem, DisposalStatus, ItemStatus
+from disposal.running_out import is_run_out, run_out
+from disposal.services import deciding
+from disposal.services.destruction import ACTION, destroy
+from history.writing import SYSTEM, Actor
+from notices import jobs
+from notices.models import UNFINISHED, Job
+from notices.progress import Progress
+from organization.locks import lock_rows
+from organization.models import User
+
+KIND = "disposal"
+SPARED = "決定の後に廃棄の対象でなくなったため、廃棄していません"
+
+
+def start_disposal(disposal: Disposal, *, seen: str, on: date, actor: User) -> Job:
+    """Record the decision and leave the destruction to the worker. Raises as `decide_disposal`."""
+    expired = run_out(disposal)  # before the lock is taken; the job checks each document again
+    with transaction.atomic():
+        disposal = deciding.record_decision(disposal, expired, seen=seen, on=on, actor=actor)
+        title = f"{disposal.year_label}の文書の廃棄"
+        return jobs.start(KIND, title=title, owner=actor, arguments={"disposal": disposal.pk})
+
+
+def work(job: Job, progress: Progress, disposal: int) -> None:
+    """Destroy what is left of the list."""
+    decided = _carry_out(Disposal.objects.get(pk=disposal), job.owner, progress)
+    spared = DisposalItem.history.filter(disposal=disposal, action=ACTION, status=ItemStatus.OUT)
+    for item in decided.items.filter(pk__in=spared.values("id")):
+        progress.fail(str(item), SPARED)
+    job.message = decided.outcome
+    job.result_url = decided.get_absolute_url()
+
+
+def finish_abandoned(now: datetime) -> None:
+    """Finish the lists whose job has given up. This is a chore, so it is retried, and its failure is a task."""
+    for disposal in Disposal.objects.filter(status=DisposalStatus.RUNNING):
+        if not Job.objects.filter(kind=KIND, state__in=UNFINISHED, arguments__disposal=disposal.pk).exists():
+            _carry_out(disposal, SYSTEM, Progress())
+
+
+def _carry_out(disposal: Disposal, actor: Actor, progress: Progress) -> Disposal:
+    progress.step(*disposal.progress)
+    deciding.prepare(disposal)
+    left = list(disposal.items.due())
+    failures.each(write_lock.in_turns(left), partial(_dispose_of, actor=actor, progress=progress))
+    with transaction.atomic():
+        disposal = Disposal.objects.select_for_update().get(pk=disposal.pk)
+        if disposal.status == DisposalStatus.RUNNING:
+            deciding.record_end(disposal, on=timezone.localdate(), actor=actor)
+    return disposal
+
+
+def _dispose_of(item: DisposalItem, actor: Actor, progress: Progress) -> None:
+    with write_lock.named_transaction(deciding.NAME):
+        lock_rows(Disposal.objects.filter(pk=item.disposal_id))
+        lock_rows(kinds.get(item.kind).model._default_manager.filter(pk=item.document))
+        item.refresh_from_db()
+        if item.status != ItemStatus.DUE:
+            return
+        if is_run_out(item):
+            destroy(item, on=timezone.localdate(), actor=actor)
+        else:
+            item.status = ItemStatus.OUT
+            item.save_as(actor, action=ACTION)
+    progress.step(*item.disposal.progress)

@@ -259,14 +259,15 @@ def _ward_messages(field: forms.Field, label: str) -> dict[str, str]:
         required = f"「{label}」にチェックを入れてください。"
     else:
         required = f"{label}を入力してください。"
+    template_label = label.replace("%", "%%")  # for the messages into which Django puts values
     messages = {
         "required": required,
         # %(limit_value)d and %(show_value)d come from the validators of length.
-        "max_length": f"{label}は%(limit_value)d文字以内で入力してください（現在%(show_value)d文字です）。",
-        "min_length": f"{label}は%(limit_value)d文字以上で入力してください（現在%(show_value)d文字です）。",
+        "max_length": f"{template_label}は%(limit_value)d文字以内で入力してください（現在%(show_value)d文字です）。",
+        "min_length": f"{template_label}は%(limit_value)d文字以上で入力してください（現在%(show_value)d文字です）。",
     }
     if isinstance(field, _CHOSEN):
-        messages["invalid_choice"] = f"{label}は、選択肢の中から選択してください。"
+        messages["invalid_choice"] = f"{template_label}は、選択肢の中から選択してください。"
     if isinstance(field, forms.ModelMultipleChoiceField | forms.MultipleChoiceField):
         messages["invalid_list"] = f"{label}は、選択肢の中から選択してください。"
     if isinstance(field, forms.IntegerField):

@@ -15,6 +15,7 @@ class DefaultLimit(MaxLengthValidator):
     """At most MAX_TEXT characters. A longer text that is `stored` already may stay as it is."""
 
     def __init__(self, label: str, stored: Any) -> None:
+        label = label.replace("%", "%%")  # Django puts values into the message
         super().__init__(MAX_TEXT, f"{label}は{MAX_TEXT}文字以内で入力してください（現在%(show_value)d文字です）。")
         self.stored = _normalized(stored) if isinstance(stored, str) else None
 

@@ -19,6 +19,7 @@ from exchange.options import TAKEABLE, Options
 from exchange.versioned import ID
 
 ASIDE = "取り込まない"
+KEEP = "*"  # as a target, a new custom field; no field can have this label
 OURS, THEIRS, CORRECTS = "ours", "theirs", "corrects"
 MAX_VALUE = 2_000  # characters of a value for all rows
 _DENSE = {"class": "in-d"}
@@ -83,8 +84,17 @@ class ColumnsForm(WardForm):
         label="除外した行のうち、取り込む行", widget=forms.CheckboxSelectMultiple, required=False
     )
 
-    def __init__(self, *args: Any, columns: Sequence[Column], report: dict[str, Any], options: Options, **kwargs: Any):
+    def __init__(
+        self,
+        *args: Any,
+        columns: Sequence[Column],
+        report: dict[str, Any],
+        options: Options,
+        can_keep: bool = False,
+        **kwargs: Any,
+    ):
         super().__init__(*args, **kwargs)
+        self.can_keep = can_keep
         self.options, self.sources = options, report.get("columns", [])
         self.columns = {column.label: column for column in columns if not column.readonly}
         self.missing = report.get("missing", [])
@@ -111,6 +121,8 @@ class ColumnsForm(WardForm):
 
     def _add_targets(self) -> None:
         choices = [("", ASIDE), *((label, label) for label in self.columns)]
+        if self.can_keep:
+            choices.append((KEEP, "独自項目として追加（文字を入力）"))
         for at, source in enumerate(self.sources):
             label = f"{source['heading']}の取込先"
             self.fields[f"column_{at}"] = forms.ChoiceField(
@@ -165,6 +177,11 @@ class ColumnsForm(WardForm):
                 column.check_constant(self.cleaned_data.get(name, ""))
             except ValidationError as error:
                 self.add_error(name, error)
+
+    def kept_columns(self) -> dict[str, str]:
+        """Return the headings that become custom fields, each with its kind."""
+        kept = [source for at, source in enumerate(self.sources) if self.cleaned_data[f"column_{at}"] == KEEP]
+        return {source["heading"]: "text" for source in kept}
 
     def arguments(self) -> dict[str, Any]:
         """The fields of Options that this page says."""

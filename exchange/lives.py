@@ -68,6 +68,7 @@ class Life:
     entry: Entry | None = None
     begun: list[Any] = field(default_factory=list)  # the versions written for it, in their order
     newest: Any = None  # the version that stands when all is written
+    internal: set[str] = field(default_factory=set)  # those of `values` that change nothing public
 
     @property
     def starts_on(self) -> date | None:

@@ -4,7 +4,7 @@ django-import-export declares the columns and exports them. Its import is not us
 of something that lives on, so each register writes its drafts by a service of its own, in bulk and with their history.
 """
 
-from collections.abc import Callable, Iterable, Sequence
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import date
 from itertools import chain
@@ -67,6 +67,7 @@ class RegisterResource(Resource):
     records: Sequence[Record] = ()
     options = Options()
     corrects = False  # as Options.corrects
+    custom_kinds: Mapping[str, str] = {}  # the kinds of custom field that an unknown column can become, with labels
 
     @property
     def columns(self) -> list[Column]:
@@ -253,6 +254,10 @@ class RegisterResource(Resource):
     def arrange(self, records: Sequence[Record], labels: Sequence[str]) -> tuple[Sequence[Record], Sequence[str]]:
         """The records and headings as this register reads them, where a file may say things in another way."""
         return records, labels
+
+    def add_custom_column(self, heading: str, kind: str, cells: Iterable[str], *, actor: Actor, reason: str) -> str:
+        """Define a custom field for a file's column, and return its label. Raises ValidationError."""
+        raise NotImplementedError
 
     def open_book(self, dataset: Dataset) -> None:
         """Read what the rows concern; a constant number of statements."""

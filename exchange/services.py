@@ -1,6 +1,6 @@
 """取込みの手続: upload, look, confirm, call off. The page and the command go through the same functions."""
 
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from typing import Any
 
@@ -123,6 +123,31 @@ def match(run: ImportRun, *, actor: User, note: str = "", **said: Any) -> Import
 def review(run: ImportRun, *, actor: User, note: str = "", **added: Any) -> ImportRun:
     """内容の確認: add operations, corrections or answers to the run's Options, and look again. Raises as `match`."""
     return _change_options(run, actor, note, lambda options, _: options.plus(**added))
+
+
+def keep_columns(run: ImportRun, *, actor: User, kinds: Mapping[str, str], **said: Any) -> ImportRun:
+    """Make a custom field of each heading in `kinds`, and import its column there.
+
+    `said` and the errors are those of `match`, and ValidationError for a column that cannot be such a field.
+    """
+    register = registers.get(run.register)
+
+    def with_fields(options: Options, earlier: list[Any]) -> Options:
+        options = replace(options, **said)
+        for heading, kind in kinds.items():
+            cells = _unplaced_cells(run, heading)
+            label = register.resource().add_custom_column(heading, kind, cells, actor=actor, reason=run.file_name)
+            options = options.plus(columns={heading: label})
+        return options
+
+    return _change_options(run, actor, "独自項目の追加", with_fields)
+
+
+def _unplaced_cells(run: ImportRun, heading: str) -> Iterator[str]:
+    """The files are read again only if the cells are asked for."""
+    books = importing.read_all([(stored.name, content_of(stored)) for stored in run.files])
+    for record in importing.interpret(registers.get(run.register), books, Options(**run.options)).records:
+        yield record.unplaced.get(heading, "")
 
 
 def step_back(run: ImportRun, *, actor: User) -> ImportRun:

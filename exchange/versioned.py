@@ -8,6 +8,7 @@ with a number that nobody bears, where an entry without a number waits for its o
 import unicodedata
 from collections import defaultdict
 from collections.abc import Sequence
+from dataclasses import replace
 from datetime import date
 from functools import cached_property
 from typing import Any, ClassVar
@@ -19,7 +20,7 @@ from common.batches import batched
 from common.wareki import format_date
 from exchange import doubts
 from exchange.cells import plain, spelling_key
-from exchange.drafts import Draft, Remark
+from exchange.drafts import Change, Draft, Remark
 from exchange.lives import Entry, Faults, Life, LifeWriter
 from exchange.resources import OWN_NUMBERS, Step, no_step
 from exchange.states import CHUNK, VersionStates
@@ -51,6 +52,7 @@ class VersionedResource(VersionStates):
             known = self.registered().order_by().values_list(f"{self.link}_id", "name")
             ids |= {pk for pk, name in known if spelling_key(name) in names}  # no database folds width
         self.entries = self._entries(sorted(ids))
+        self.present_states = self._present_states()
         self.by_name: dict[tuple[str, int], list[Entry]] = defaultdict(list)
         for entry in self.entries.values():
             self.by_name[spelling_key(entry.standing.name), entry.standing.department_id].append(entry)
@@ -94,6 +96,19 @@ class VersionedResource(VersionStates):
                     setattr(row, self.link, identity)  # one object, however many versions
                 found[pk] = Entry(identity, rows, pk in open_ids, hanging.get(rows[-1].pk, {}))
         return found
+
+    def _present_states(self) -> dict[int, dict[str, Any]]:
+        """Return today's state of each entry that has a version to come, which is what its list exports."""
+        present = []
+        for entry in self.entries.values():
+            begun = [version for version in entry.versions if version.valid_from <= self.today]
+            if begun and begun[-1] != entry.standing:
+                present.append(Entry(entry.identity, begun))
+        for part in batched(present, CHUNK):
+            hanging = self.hanging_on([entry.standing for entry in part])
+            for entry in part:
+                entry.extras = hanging.get(entry.standing.pk, {})
+        return {entry.identity.pk: self.state_of(entry, entry.standing) for entry in present}
 
     def identities(self) -> Any:
         """The rows that live on."""
@@ -180,6 +195,17 @@ class VersionedResource(VersionStates):
                 draft.values["valid_from"] = registered_on
             else:
                 del draft.values["valid_from"]
+
+    def changes_of(self, draft: Draft) -> list[Change]:
+        """A row that says what is in force today does not take back a change that is still to come."""
+        changes = super().changes_of(draft)
+        present = self.present_states.get(draft.standing.identity.pk)
+        if not changes or present is None or super().changes_of(replace(draft, state=present)):
+            return changes
+        day = format_date(draft.standing.standing.valid_from)
+        draft.remarks.append(Remark("変更年月日", f"現在の内容と同じです。{day}からの変更は、予定のまま残ります。"))
+        draft.state = present
+        return []
 
     def twins_asked(self) -> doubts.Asked:
         """Names that are nearly those of their department's entries; one statement."""

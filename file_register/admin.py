@@ -14,13 +14,14 @@ from file_register.models import (
     PublishedState,
 )
 from file_register.sheets import BATCH
+from registry.custom_fields.lists import CustomFieldsAdmin
 from web.columns import Column
 from web.list_admin import ListAdmin
 from web.register_admin import RegisterAdminMixin
 
 
 @admin.register(PersonalFileVersion)
-class PersonalFileVersionAdmin(RegisterAdminMixin, ListAdmin):
+class PersonalFileVersionAdmin(RegisterAdminMixin, CustomFieldsAdmin):
     """個人情報ファイルの登録."""
 
     register, batch, print_route = "files", BATCH, BATCH.action

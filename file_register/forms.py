@@ -15,6 +15,7 @@ from file_register.services.steps import required_on
 from organization import rules
 from organization.models import Department, Role, User
 from organization.module_fields import hide_links
+from registry.custom_fields.forms import add_custom_fields, custom_names
 from registry.models import Activity, ActivityVersion
 from registry.procedure.forms import add_start, answer_field
 from web.forms import ECHO, area, token_field
@@ -116,6 +117,7 @@ class PersonalFileForm(WardModelForm):
     def __init__(self, *args: Any, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
         self.needed = frozenset(required_on(timezone.localdate()))
+        add_custom_fields(self)
         for name, box in BOXES.items():
             self.fields[name].widget.attrs["data-box"] = box
         if self.instance.pk and self.instance.valid_from is None:
@@ -136,7 +138,8 @@ class PersonalFileForm(WardModelForm):
 
     def values(self) -> dict[str, Any]:
         """The services' `values`."""
-        return {name: self.cleaned_data[name] for name in [*EDITABLE, "starts_on"] if name in self.cleaned_data}
+        names = [*EDITABLE, *custom_names(self), "starts_on"]
+        return {name: self.cleaned_data[name] for name in names if name in self.cleaned_data}
 
     def chosen_activities(self) -> list[Activity]:
         """The services' `activities`."""
@@ -145,7 +148,10 @@ class PersonalFileForm(WardModelForm):
     def sections(self) -> list[tuple[str, list[BoundField]]]:
         """The fields under their headings, in the order of the 単票."""
         shown = {field.name for field in self.visible_fields()}
-        return [(title, [self[name] for name in names if name in shown]) for title, names in SECTIONS]
+        sections = list(SECTIONS)
+        if custom := custom_names(self):
+            sections.append(("独自項目", custom))
+        return [(title, [self[name] for name in names if name in shown]) for title, names in sections]
 
 
 class EditPersonalFileForm(PersonalFileForm):
@@ -169,7 +175,7 @@ class CreatePersonalFileForm(PersonalFileForm):
 
     def __init__(self, *args: Any, actor: User, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
-        for name in set(self.fields) - {*self.field_order, "token"}:
+        for name in set(self.fields) - {*self.field_order, *custom_names(self), "token"}:
             del self.fields[name]
         self.fields["activities"].unregistered = rules.permitted(
             ActivityVersion.objects.all(), actor, "view_activityversion"

@@ -42,7 +42,8 @@ class FileWriter(LifeWriter):
     def own_faults(self, life: Life, version: PersonalFileVersion) -> Faults:
         """A reason for what is kept out of the register, the items published instead, no change of published words."""
         faults: Faults = {}
-        if life.values and not life.changed_on and life.entry and life.entry.extras.get("was_published"):
+        public_changes = life.values.keys() - life.internal
+        if public_changes and not life.changed_on and life.entry and life.entry.extras.get("was_published"):
             faults["changed_on"] = [PUBLISHED]  # everybody has read this version: its words stay what they were
         if (version.is_withheld or version.withheld_parts) and not version.withholding_reason.strip():
             faults["withholding_reason"] = ["掲載または記載しないときは、その理由を入力してください。"]

@@ -8,7 +8,9 @@ from file_register.models import PersonalFileVersion
 from file_register.services.drafting import EDITABLE
 from history.conflicts import Difference
 from history.conflicts import conflicts as fields_in_conflict
-from registry.reading import Line
+from registry.custom_fields import values as custom_values
+from registry.custom_fields.forms import custom_conflicts
+from registry.reading import Line, custom_lines
 
 # What the register holds beside the 単票.
 _BESIDE = ["held_from", "exclusions", "is_withheld", "withheld_parts", "published_items", "withholding_reason"]
@@ -47,8 +49,9 @@ def old_lines(version: PersonalFileVersion) -> list[Line]:
 
 
 def lines_beside(version: PersonalFileVersion) -> list[Line]:
-    """What no 単票 prints: filled in only."""
+    """Return what is filled in beside the standard items of the 単票."""
     found = [Line(str(_field(name).verbose_name), shown(name, getattr(version, name))) for name in _BESIDE]
+    found += custom_lines(version)
     return [line for line in found if line.text]
 
 
@@ -67,12 +70,12 @@ def differences(before: PersonalFileVersion, after: PersonalFileVersion) -> list
     pairs.append(("ファイルを利用する業務", _businesses(before), _businesses(after)))
     if coming := after.coming_count:
         pairs.append(("本人の数", after.filed_with.replaces.persons, coming))
-    return [Difference(*pair) for pair in pairs if pair[1] != pair[2]]
+    return [Difference(*pair) for pair in pairs if pair[1] != pair[2]] + custom_values.differences(before, after)
 
 
 def conflicts(form: Any, current: PersonalFileVersion) -> list[Difference]:
     """編集の競合: the fields in which the valid `form` (after) differs from the row as it stands saved (before)."""
-    found = fields_in_conflict(form, current, form._meta.fields, shown)
+    found = fields_in_conflict(form, current, form._meta.fields, shown) + custom_conflicts(form, current)
     typed_businesses = "、".join(as_lines(form.chosen_activities()))
     if {row.pk for row in form.chosen_activities()} != {row.pk for row in current.activities}:
         found.append(Difference(str(form["activities"].label), _businesses(current), typed_businesses))
@@ -100,5 +103,6 @@ def step_lines(version: PersonalFileVersion) -> list[Line]:
 def filing_lines(version: PersonalFileVersion) -> list[Line]:
     """For whoever approves or registers a row of `duties.with_facts`: all that is filled in."""
     found = [Line(str(_field(name).verbose_name), shown(name, getattr(version, name))) for name in EDITABLE]
+    found += custom_lines(version)
     first = [Line("ファイルを利用する業務", _businesses(version)), Line("本人の数", version.count_text or "")]
     return [Line("所管課", version.department.full_name), *first, *(line for line in found if line.text)]

@@ -30,11 +30,12 @@ from exchange.departments import HEADINGS, DepartmentName
 from exchange.drafts import Draft, Remark
 from exchange.lives import Entry
 from exchange.rows import Record
-from exchange.versioned import ID, VersionedResource, is_number
+from exchange.versioned import ID, is_number
 from file_register.kinds import EXCLUSION_CHOICES, UNDECIDED, FileKind, WithheldPart
 from file_register.migrating import FileWriter, count_faults
 from file_register.models import FileActivity, FileCount, PersonalFileVersion, PublishedState
 from file_register.services.renaming import names_of
+from registry.custom_fields.resources import CustomFieldsResource
 from registry.models import Activity, ActivityStatus
 
 MARK = "移行"
@@ -131,7 +132,7 @@ def _field(name: str, widget: Text | None = None, **options: Any) -> Column:
     return model_column(PersonalFileVersion, name, widget, **options)
 
 
-class PersonalFileResource(VersionedResource):
+class PersonalFileResource(CustomFieldsResource):
     """個人情報ファイルの表: one row is one file as it stands."""
 
     writer = FileWriter

@@ -8,7 +8,8 @@ from django.db.models import Q
 from file_register.kinds import FileStatus
 from file_register.models import FileActivity, PersonalFile, PersonalFileVersion
 from organization.models import Department, Succession
-from registry.models import Activity
+from registry.custom_fields import values as custom_values
+from registry.models import Activity, CustomField
 from search.documents import DocumentKind, register
 from search.versioned import Versioned
 
@@ -43,6 +44,7 @@ def register_documents() -> None:
                 PersonalFileVersion: VERSIONS.of_versions,
                 FileActivity: VERSIONS.of_parts,
                 Activity: _of_activities,
+                CustomField: lambda rows: custom_values.entries_using(PersonalFileVersion, rows),
                 Department: lambda rows: VERSIONS.of_departments([row.pk for row in rows]),
                 Succession: lambda rows: VERSIONS.of_departments([row.before_id for row in rows]),
             },
@@ -75,6 +77,7 @@ VERSIONS = Versioned(
     view="view_personalfileversion",
     fields=FIELDS,
     texts=_texts,
+    custom_texts=custom_values.search_texts,
     number=lambda version: "",
     state_of=PersonalFileVersion.state_on,
     page="view_personalfile",

@@ -14,6 +14,7 @@ from file_register.models import PersonalFileVersion
 from printing import standing
 from printing.cells import Filler, Values
 from printing.sheets import Sheet, register
+from registry.custom_fields import sheets as custom_sheets
 
 CODE = "file-entry"
 TITLE = "個人情報ファイル簿（単票）"
@@ -36,7 +37,12 @@ def context(values: Values, layout: Mapping[str, Any], baseline: Values | None =
     """
     form = Filler(values, layout, baseline)
     rows = [form.option_row(key) if key == "kind" else form.text_row(key) for key in ROWS]
-    return {"sheet": form.heading(), "rows": rows, "twin": form.option_row("twin", inline=True)}
+    custom = values.get(custom_sheets.KEY, [])
+    rows += custom_sheets.rows([box for box in custom if box.is_public])
+    # Residents may read the 単票 itself at the counter, so what is not public goes on a page of its own.
+    internal_rows = custom_sheets.rows([box for box in custom if not box.is_public and box.text])
+    twin = form.option_row("twin", inline=True)
+    return {"sheet": form.heading(), "rows": rows, "twin": twin, "internal_rows": internal_rows}
 
 
 def values(version: PersonalFileVersion) -> Mapping[str, Any]:
@@ -98,7 +104,8 @@ def register_sheets() -> None:
             title=TITLE,
             template=TEMPLATE,
             queryset=lambda: PersonalFileVersion.objects.filter(lasting).order_by("pk"),
-            values=values,
+            values=lambda version: {**values(version), **custom_sheets.sheet_values(version)},
+            complete=custom_sheets.complete,
             context=context,
             form_date=form_date,
             label=lambda version: f"{version.section_name} {version.name}".strip(),

@@ -32,6 +32,7 @@ from printing import output
 from printing import sheets as printing
 from printing.answering import answer_pdf
 from registry.coming_lists import COMING, RegisterListView
+from registry.custom_fields.lists import with_custom_columns
 from registry.misfits.queries import marks, with_marks
 from registry.models import Activity
 from registry.procedure.lists import STATES, USUAL_STATE, state_conditions
@@ -155,6 +156,9 @@ class PersonalFileListView(RegisterListView):
 
     def present(self, rows: Iterable[Any]) -> Iterable[listing.Row]:
         return (listing.row(version, self.day, self.old_texts.get(version.pk)) for version in rows)
+
+    def get_columns(self) -> list[Column]:
+        return with_custom_columns(self.columns, PersonalFileVersion.REGISTER, "version.custom_values")
 
     def get_count(self, page: ListPage) -> str:
         return f"{self.state} {page.total:,}件"

@@ -12,12 +12,13 @@ from django.db.models import Exists, F, OuterRef, Q, QuerySet
 from common.wareki import format_date
 from history.versions import in_force_on
 from organization.models import Department
+from public import custom_fields
 from public.entries import Entry, Event, Page, Ref, changed_items
 from public.fields import ACTIVITY_FIELDS, PublicField
 from public.models import PublicPolicy
 from public.setting import Setting
 from registry import sheets
-from registry.models import ActivityStatus, ActivityVersion
+from registry.models import ActivityStatus, ActivityVersion, CustomField
 
 KIND = "activities"
 LABEL = "業務登録簿"
@@ -32,7 +33,8 @@ _DATES = {"registered_on"}
 
 def fields(setting: Setting) -> tuple[PublicField, ...]:
     """The items that are public today."""
-    return tuple(field for field in ACTIVITY_FIELDS if field.key in setting.activity_fields)
+    standard = tuple(field for field in ACTIVITY_FIELDS if field.key in setting.activity_fields)
+    return standard + custom_fields.public_fields(setting.custom_fields_of(ActivityVersion.REGISTER))
 
 
 def versions(setting: Setting, day: date) -> QuerySet:
@@ -79,12 +81,12 @@ def _all_texts(version: ActivityVersion) -> dict[str, str]:
 
 def texts(version: ActivityVersion, setting: Setting) -> dict[str, str]:
     """The public items of a version from `versions`."""
-    return texts_of(version, [field.key for field in fields(setting)])
+    return texts_of(version, [field.key for field in fields(setting)], setting.custom_fields_of(version.REGISTER))
 
 
-def texts_of(version: ActivityVersion, keys: Iterable[str]) -> dict[str, str]:
+def texts_of(version: ActivityVersion, keys: Iterable[str], custom: Iterable[CustomField] = ()) -> dict[str, str]:
     """The items of `keys`, whether they are public or not."""
-    values = _all_texts(version)
+    values = _all_texts(version) | custom_fields.texts(version, custom)
     return {key: values[key] for key in keys}
 
 

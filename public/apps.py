@@ -12,17 +12,19 @@ class PublicConfig(AppConfig):
         from common import counter, publication
         from history.signals import rows_written
         from incidents.models import IncidentKind
-        from public import incidents, setting
+        from public import incidents, registers, setting
         from public.demo import load_policies
         from public.documents import register_documents
         from public.services import keep_published_kind
         from public.site import changes, middleware, services
         from records.demo.demo import register_part
+        from registry.custom_fields.services import PUBLISHED_VERSIONS
         from reports import facts
 
         counter.register("hours", setting.request_hours)
         register_documents()
         incidents.register_documents()
+        PUBLISHED_VERSIONS.update(activity=registers.published_activities, file=registers.published_files)
         register_part(load_policies)
         publication.CHECKS.append(changes.is_pending)
         facts.READABLE.append(changes.readable_on)

@@ -12,7 +12,7 @@ from django.utils import timezone
 
 from file_register.models import PublicEntry, PublishedState
 from file_register.search import KIND as FILE
-from public import activities, files
+from public import activities, custom_fields, files
 from public.fields import ACTIVITY_FIELDS, FILE_FIELDS, labels
 from public.models import PublicPolicy
 from registry import sheets
@@ -47,9 +47,12 @@ def _files(identities: Collection[int]) -> list[Document]:
     standing = PublicEntry.objects.open_on(timezone.localdate()).filter(file__in=identities)
     states = PublishedState.objects.filter(entry__in=standing)
     said: dict[int, list[tuple[date, dict[str, str]]]] = defaultdict(list)
-    for state in states.select_related("version", "entry").order_by("-since", "-pk"):
-        said[state.entry.file_id].append((state.since, files.texts(state.version)))
-    return [_document(pk, states, labels(FILE_FIELDS)) for pk, states in said.items()]
+    states = states.select_related("version", "entry").order_by("-since", "-pk")
+    custom = custom_fields.to_index(state.version for state in states)
+    for state in states:
+        said[state.entry.file_id].append((state.since, files.texts(state.version, custom)))
+    named = labels(FILE_FIELDS + custom_fields.public_fields(custom))
+    return [_document(pk, states, named) for pk, states in said.items()]
 
 
 def _activities(identities: Collection[int]) -> list[Document]:
@@ -62,8 +65,11 @@ def _activities(identities: Collection[int]) -> list[Document]:
     if len(identities) > FEW:
         rows = rows.select_related(None).select_related("activity").prefetch_related("department__parent")
     said: dict[int, list[tuple[date, dict[str, str]]]] = defaultdict(list)
-    for row in rows.order_by("-valid_from", "-pk"):
-        said[row.activity_id].append((row.valid_from, activities.texts_of(row, named)))
+    rows = rows.order_by("-valid_from", "-pk")
+    custom = custom_fields.to_index(rows)
+    named |= labels(custom_fields.public_fields(custom))
+    for row in rows:
+        said[row.activity_id].append((row.valid_from, activities.texts_of(row, named, custom)))
     return [_document(pk, states, named) for pk, states in said.items()]
 
 

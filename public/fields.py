@@ -1,6 +1,6 @@
 """公表する項目: the English keys and Japanese labels of the public registers, in their order (docs/open-data.md).
 
-These lists are the whole of what can ever be read without signing in: pages, files and search show nothing else.
+Pages, files and search show nothing else without signing in, but for the custom fields that say they are public.
 """
 
 from collections.abc import Iterable

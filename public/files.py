@@ -11,9 +11,11 @@ from common.wareki import format_date
 from file_register import sheets
 from file_register.kinds import FileKind, PublicRegister
 from file_register.models import FilePolicy, PersonalFileVersion, PublicEntry, PublishedState
+from public import custom_fields
 from public.entries import Entry, Event, Page, Ref, changed_items, told
-from public.fields import FILE_FIELDS
+from public.fields import FILE_FIELDS, PublicField
 from public.setting import Setting
+from registry.models import CustomField
 
 KIND = "files"
 # The registers' codes in addresses.
@@ -49,13 +51,18 @@ def _stood(setting: Setting, register: str, day: date) -> QuerySet:
     return found if register in open_registers(setting) else found.none()
 
 
-def texts(version: PersonalFileVersion) -> dict[str, str]:
+def fields(setting: Setting) -> tuple[PublicField, ...]:
+    """Return the items of the 単票, and then the public custom fields."""
+    return FILE_FIELDS + custom_fields.public_fields(setting.custom_fields_of(PersonalFileVersion.REGISTER))
+
+
+def texts(version: PersonalFileVersion, custom: Iterable[CustomField] = ()) -> dict[str, str]:
     """The items of the 単票 as published: what 法第75条第3項 leaves out is left out here too."""
     values = dict(sheets.values(version))
     kinds, twins = values.pop("kind"), values.pop("twin")
     values["kind"] = "".join(str(FileKind(code).label) for code in kinds)
     values["manual_twin"] = "".join(_TWIN[code] for code in twins)
-    return {field.key: values[field.key] for field in FILE_FIELDS}
+    return {field.key: values[field.key] for field in FILE_FIELDS} | custom_fields.texts(version, custom)
 
 
 def withheld(version: PersonalFileVersion) -> tuple[str, ...]:
@@ -63,16 +70,16 @@ def withheld(version: PersonalFileVersion) -> tuple[str, ...]:
     return tuple(field.key for field in FILE_FIELDS if field.key in version.withheld_parts)
 
 
-def _told(version: PersonalFileVersion) -> dict[str, str]:
-    return told(texts(version), withheld(version))
+def _told(version: PersonalFileVersion, setting: Setting) -> dict[str, str]:
+    return told(texts(version, setting.custom_fields_of(version.REGISTER)), withheld(version))
 
 
-def entry(state: PublishedState) -> Entry:
+def entry(state: PublishedState, setting: Setting) -> Entry:
     """One row of `states`."""
-    values = texts(state.version)
+    values = texts(state.version, setting.custom_fields_of(state.version.REGISTER))
     return Entry(
         ref=Ref(KIND, state.entry.file.token, values["name"]),
-        fields=FILE_FIELDS,
+        fields=fields(setting),
         values=values,
         organ=values["organ_name"],
         section=values["section_name"],
@@ -106,7 +113,7 @@ def _page(rows: list[PublishedState], setting: Setting) -> Page:
         ref=ref,
         register=CODES[last.entry.register],
         label=last.entry.get_register_display(),
-        entry=None if is_over else entry(last),
+        entry=None if is_over else entry(last, setting),
         over=f"{format_date(removed_on)}に消除しました。" if is_over else "",
         over_on=removed_on if is_over else None,
         events=events(rows, setting),
@@ -144,9 +151,9 @@ def _events_of(published: PublicEntry, said: list[PublishedState], setting: Sett
     label = published.get_register_display()
     found = [Event(published.published_on, "公表", ref, label)]
     # Two corrections of one day are one: between them nobody was told anything.
-    spoken = {row.since: _told(row.version) for row in said}.items()
+    spoken = {row.since: _told(row.version, setting) for row in said}.items()
     for (_, before), (since, after) in pairwise(spoken):
-        if items := changed_items(FILE_FIELDS, before, after):
+        if items := changed_items(fields(setting), before, after):
             found.append(Event(since, "修正", ref, label, items))
     if is_over:
         found.append(Event(published.removed_on, "消除", ref, label))
@@ -172,7 +179,7 @@ def updated(rows: Iterable[PublishedState], setting: Setting) -> Mapping[int, da
     said = PublishedState.objects.filter(entry__in=entries, since__lte=setting.today).select_related("version")
     found = {}
     for pk, own in groupby(said.order_by("entry", "since", "pk"), key=lambda row: row.entry_id):
-        spoken = {row.since: _told(row.version) for row in own}.items()
+        spoken = {row.since: _told(row.version, setting) for row in own}.items()
         changes = [day for (_, old), (day, new) in pairwise(spoken) if old != new]
         if changes:
             found[pk] = changes[-1]

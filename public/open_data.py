@@ -1,6 +1,6 @@
 """オープンデータ: the public registers as CSV and JSON, and the schema that describes them (docs/open-data.md)."""
 
-from collections.abc import Callable
+from collections.abc import Callable, Iterable
 from datetime import date
 from typing import Any
 
@@ -8,10 +8,12 @@ from django.urls import reverse
 
 from common.municipality import localize
 from common.tables.writing import csv_bytes
+from public import custom_fields
 from public.entries import Entry, Event, Page
 from public.fields import ACTIVITY_FIELDS, FILE_FIELDS, INCIDENT_FIELDS, MAY_BE_WITHHELD, PublicField, labels
 from public.registers import Register
 from public.setting import Setting
+from registry.models import CustomField
 
 Absolute = Callable[[str], str]  # makes a whole address of a path
 DRAFT = "https://json-schema.org/draft/2020-12/schema"
@@ -111,7 +113,7 @@ def licence(setting: Setting) -> dict[str, str] | None:
     return {"name": policy.licence, "url": policy.licence_url}
 
 
-def schema(register: Register, absolute: Absolute) -> dict[str, Any]:
+def schema(register: Register, absolute: Absolute, custom: Iterable[CustomField] = ()) -> dict[str, Any]:
     """JSON Schema of `as_json`; every field that may ever be there, those of 業務登録 as far as they are published."""
     fields = _ALL_FIELDS[register.kind]
     days = {key: _day(label) for key, label in _DAYS[register.kind].items()}
@@ -126,6 +128,7 @@ def schema(register: Register, absolute: Absolute) -> dict[str, Any]:
             "withheld": {"type": "array", "items": {"enum": sorted(MAY_BE_WITHHELD)}, "title": _WITHHELD["withheld"]}
         }
     required = ["id", "url", "name"] if register.kind == "activities" else list(properties)
+    properties |= {field.key: _text(field) for field in custom_fields.public_fields(custom)}
     text = {"type": "string"}
     return {
         "$schema": DRAFT,

@@ -11,6 +11,7 @@ from public.entries import Page
 from public.registers import REGISTERS
 from public.setting import Setting
 from registry import sheets as activity_sheets
+from registry.custom_fields import sheets as custom_sheets
 from registry.models import ActivityVersion
 
 # The kinds of entries that have a sheet of their own, with its code.
@@ -36,10 +37,11 @@ def paper(row: PublishedState | ActivityVersion, setting: Setting) -> Paper:
     """Of a row of a register; a character without a shape prints as 〓. Raises NoLayout."""
     if isinstance(row, PublishedState):
         sheet, version, day = sheets.get(file_sheets.CODE), row.version, row.since
-        values = sheet.values(version)
+        values = dict(file_sheets.values(version))
     else:
         sheet, version, day = sheets.get(activity_sheets.CODE), row, row.valid_from
         values = activities.boxes(row, setting)
+    values[custom_sheets.KEY] = custom_sheets.boxes(setting.custom_fields_of(version.REGISTER), version.custom_values)
     fragment = sheets.render_fragment(sheet, values, sheets.layout_for(sheet, version, today=setting.today))
     return Paper(output.checked([fragment], allow_missing=True)[0], f"{sheet.title} {version.name}", day)
 

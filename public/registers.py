@@ -8,13 +8,15 @@ from typing import Any
 from uuid import UUID
 
 from django.db.models import Count, QuerySet
+from django.utils import timezone
 
 from common.municipality import localize_lazy
 from file_register.kinds import PublicRegister
+from file_register.models import PersonalFileVersion, PublishedState
 from public import activities, files, incidents
 from public.entries import Entry, Event, Page
-from public.fields import FILE_FIELDS, INCIDENT_FIELDS, PublicField
-from public.setting import Setting
+from public.fields import INCIDENT_FIELDS, PublicField
+from public.setting import Setting, read
 
 
 @dataclass(frozen=True)
@@ -81,13 +83,13 @@ def _file_register(register: PublicRegister, about: str, citation: str) -> Regis
         identity_of=lambda row: row.entry.file_id,
         unit="件のファイル",
         is_open=lambda setting: register in files.open_registers(setting),
-        fields=lambda setting: FILE_FIELDS,
+        fields=files.fields,
         rows=lambda setting, day: files.states(setting, register, day),
         removed_since=lambda setting, day: files.removed_since(setting, register, day),
         places=_file_places,
         organs=_file_organs,
         narrowed=_files_of,
-        entries=lambda rows, setting: [files.entry(row) for row in rows],
+        entries=lambda rows, setting: [files.entry(row, setting) for row in rows],
         updated=_files_updated,
     )
 
@@ -186,6 +188,19 @@ KINDS: dict[str, Callable[[UUID, Setting], Page | None]] = {
 def open_today(setting: Setting) -> list[Register]:
     """The registers that everybody may read today, in their order."""
     return [register for register in REGISTERS.values() if register.is_open(setting)]
+
+
+def published_activities() -> QuerySet:
+    """Return the versions of activities that residents can read today."""
+    known = read(timezone.localdate())
+    return activities.versions(known, known.today)
+
+
+def published_files() -> QuerySet:
+    """Return the versions of files that residents can read today."""
+    known = read(timezone.localdate())
+    states = PublishedState.objects.as_of(known.today).filter(entry__register__in=files.open_registers(known))
+    return PersonalFileVersion.objects.filter(pk__in=states.values("version"))
 
 
 def newest(setting: Setting, limit: int) -> list[Event]:

@@ -14,6 +14,7 @@ from incidents.models import PublicationPolicy
 from organization import modules
 from organization.models import Ward
 from public.models import PublicPolicy
+from registry.models import CustomField
 
 
 @dataclass(frozen=True)
@@ -31,6 +32,13 @@ class Setting:
     accessibility_url: str = ""
     contact_url: str = ""
     is_export: bool = False  # the pages are being written as files, so no server will answer a query
+    custom_fields: tuple[CustomField, ...] = ()  # only the public ones
+
+    def custom_fields_of(self, register: str) -> list[CustomField]:
+        """Those of activities are public only while their register is."""
+        if register == CustomField.Register.ACTIVITY and not self.activity_fields:
+            return []
+        return [field for field in self.custom_fields if field.register == register]
 
     @property
     def activity_fields(self) -> frozenset[str]:
@@ -65,11 +73,13 @@ def publishes_reports(day: date) -> bool:
 
 
 def read(today: date) -> Setting:
-    """Three statements."""
+    """It takes three queries, and a fourth where a custom field is public."""
     # Without criteria nothing has been decided, so no case is shown.
     criteria = Exists(PublicationPolicy.objects.as_of(today))
     rounds = Exists(Assessment.objects.on_site(today))
-    ward = Ward.objects.annotate(publishes_incidents=criteria, has_assessments=rounds).first() or Ward()
+    custom = CustomField.objects.filter(is_public=True)
+    wards = Ward.objects.annotate(publishes_incidents=criteria, has_assessments=rounds, has_custom=Exists(custom))
+    ward = wards.first() or Ward()
     municipality.remember(ward.facts if ward.pk else municipality.Municipality())
     policy = PublicPolicy.objects.as_of(today).first()
     return Setting(
@@ -84,4 +94,5 @@ def read(today: date) -> Setting:
         public_url=ward.public_url,
         accessibility_url=ward.accessibility_url,
         contact_url=ward.contact_url,
+        custom_fields=tuple(custom) if getattr(ward, "has_custom", False) else (),
     )

@@ -124,7 +124,9 @@ def register_csv(request: HttpRequest, register: str) -> HttpResponse:
 @for_everybody
 def schema(request: HttpRequest, register: str) -> HttpResponse:
     """帳簿のJSON Schema."""
-    return answer_json(open_data.schema(REGISTERS[register], request.build_absolute_uri), "application/schema+json")
+    custom = today().custom_fields_of(REGISTERS[register].found_as)
+    content = open_data.schema(REGISTERS[register], request.build_absolute_uri, custom)
+    return answer_json(content, "application/schema+json")
 
 
 def _open(register: str, known: Setting) -> Register:

@@ -5,6 +5,7 @@ from typing import Any
 from django.contrib import admin
 from django.db.models import OuterRef, QuerySet
 
+from registry.custom_fields.lists import CustomFieldsAdmin
 from registry.models import Activity, ActivityScan, ActivityVersion, CollectingForm
 from registry.services import EDITABLE
 from registry.sheets import BATCH
@@ -28,7 +29,7 @@ class ActivityAdmin(RegisterAdminMixin, ListAdmin):
 
 
 @admin.register(ActivityVersion)
-class ActivityVersionAdmin(RegisterAdminMixin, ListAdmin):
+class ActivityVersionAdmin(RegisterAdminMixin, CustomFieldsAdmin):
     """業務登録."""
 
     register, batch, print_route = "registry", BATCH, BATCH.action

@@ -1,7 +1,7 @@
 from datetime import date
 
 from django.apps import AppConfig
-from django.db.models import Subquery
+from django.db.models import Exists, Subquery
 
 
 class RegistryConfig(AppConfig):
@@ -24,8 +24,9 @@ class RegistryConfig(AppConfig):
         from registry.copies import departments, middleware, services  # noqa: F401  the first declares its source
         from registry.copies.jobs import finish_without_job
         from registry.corrections import ACTIVITIES, transfers_in_the_way
+        from registry.custom_fields.middleware import clear_cache
         from registry.impact_subjects import register_subjects
-        from registry.models import ActivityTransfer, EntryUpdate
+        from registry.models import ActivityTransfer, CustomField, EntryUpdate
         from registry.moving import register_shares
         from registry.numbering import require_numbers_fit
         from registry.plans.services import CALL_OFF, CALL_OFF_START, LAPSE, MOVE, lapse_outdated
@@ -64,3 +65,5 @@ class RegistryConfig(AppConfig):
         housekeeping.register(finish_without_job, "変更の一括反映")
         jobs.register(services.JOB, services.work, name="変更の一括反映", resumable=True)
         rows_written.connect(middleware.note_saved)
+        rows_written.connect(clear_cache, sender=CustomField)
+        auth.ANNOTATIONS["has_custom_fields"] = Exists(CustomField.objects.all())

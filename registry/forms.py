@@ -16,6 +16,7 @@ from organization.models.departments import successors_on
 from registry import kind_proposals
 from registry.collecting import FormEntry
 from registry.coming import lasting, timeline_of
+from registry.custom_fields.forms import add_custom_fields, custom_names
 from registry.kinds import ItemKind
 from registry.models import ActivityStatus, ActivityVersion, Collection
 from registry.numbering import next_number
@@ -87,6 +88,7 @@ class ActivityForm(WardModelForm):
 
     def __init__(self, *args: Any, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
+        add_custom_fields(self)
         numbered = self.instance.activity_id and self.instance.activity.number
         if numbered and not self.instance.has_other_number:
             # A business keeps the number that it was given (domain §1.3).
@@ -99,7 +101,8 @@ class ActivityForm(WardModelForm):
 
     def values(self) -> dict[str, Any]:
         """The services' `values`."""
-        return {name: self.cleaned_data[name] for name in [*EDITABLE, "starts_on"] if name in self.cleaned_data}
+        names = [*EDITABLE, *custom_names(self), "starts_on"]
+        return {name: self.cleaned_data[name] for name in names if name in self.cleaned_data}
 
 
 class EditActivityForm(ActivityForm):

@@ -24,6 +24,7 @@ from organization.models import Department
 from registry import statistics
 from registry.coming_lists import COMING, RegisterListView
 from registry.count_columns import GROUP, count_columns
+from registry.custom_fields.lists import with_custom_columns
 from registry.models import UNDECIDED, ActivityVersion
 from registry.procedure.lists import STATES, USUAL_STATE, state_conditions
 from registry.search import VERSIONS
@@ -66,7 +67,7 @@ class ActivityListView(RegisterListView):
     only = [
         "name", "number_as_printed", "item_kinds", "status", "return_reason", "valid_from", "valid_to", "abolished_on",
         "is_migrated", "registered_on", "activity__number", "department__name", "department__kind",
-        "department__parent__name", "department__parent__kind",
+        "department__parent__name", "department__parent__kind", "custom_values",
     ]  # fmt: skip
     create = ("create_activity", "業務を登録")
     batch, list_route, print_route = BATCH, "activity_list", "print_activities"
@@ -138,7 +139,7 @@ class ActivityListView(RegisterListView):
 
     def get_columns(self) -> list[Column]:
         state = partial(ActivityVersion.state_on, day=self.day)
-        return [
+        columns = [
             Column(
                 "業務登録番号", lambda row: row.activity.number or row.number_as_printed, "num", heading=ASCENDING,
                 expression=_NUMBER,
@@ -157,6 +158,7 @@ class ActivityListView(RegisterListView):
             *_EXTRA,
             *count_columns(self.user, self.day),
         ]  # fmt: skip
+        return with_custom_columns(columns, ActivityVersion.REGISTER)
 
     def get_column_sets(self) -> dict[str, list[str]]:
         return {f"{GROUP}を表示": ["所管課", *(one.name for one in self.query.columns if one.group == GROUP)]}

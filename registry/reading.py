@@ -4,7 +4,8 @@ from dataclasses import dataclass
 
 from common.wareki import format_date
 from history.conflicts import Difference
-from registry.models import ActivityVersion
+from registry.custom_fields import values as custom_values
+from registry.models import ActivityVersion, FiledVersion
 
 _YES_NO: dict[object, str] = {None: "", True: "あり", False: "なし"}
 
@@ -31,6 +32,14 @@ def lines(version: ActivityVersion) -> list[Line]:
 
 def contents(version: ActivityVersion) -> list[Line]:
     """The lines without the days that the registration itself sets."""
+    return [*_standard_lines(version), *custom_lines(version)]
+
+
+def custom_lines(version: FiledVersion) -> list[Line]:
+    return [Line(field.label, field.text_in(version.custom_values)) for field in custom_values.fields_of(version)]
+
+
+def _standard_lines(version: ActivityVersion) -> list[Line]:
     collected = "、".join(version.collected_from_labels)
     note = version.collection_note
     return [
@@ -55,8 +64,9 @@ def contents(version: ActivityVersion) -> list[Line]:
 
 def differences(before: ActivityVersion, after: ActivityVersion) -> list[Difference]:
     """What a change changes; the days that the registration itself sets are left out."""
-    pairs = zip(contents(before), contents(after), strict=True)
-    return [Difference(new.label, old.text, new.text) for old, new in pairs if old.text != new.text]
+    pairs = zip(_standard_lines(before), _standard_lines(after), strict=True)
+    found = [Difference(new.label, old.text, new.text) for old, new in pairs if old.text != new.text]
+    return found + custom_values.differences(before, after)
 
 
 def shown(name: str, value: object) -> str:

@@ -18,7 +18,8 @@ from exchange.drafts import Draft
 from exchange.lives import Entry, Faults, Life
 from exchange.rows import Record
 from exchange.states import by_number
-from exchange.versioned import ID, VersionedResource, id_text
+from exchange.versioned import ID, id_text
+from registry.custom_fields.resources import CustomFieldsResource
 from registry.kinds import ItemKind
 from registry.migrating import CHUNK, ActivityWriter, form_faults, form_line
 from registry.models import UNDECIDED, Activity, ActivityVersion, CollectingForm, Collection
@@ -57,7 +58,7 @@ def _field(name: str, widget: Text | None = None, **options: Any) -> Column:
     return model_column(ActivityVersion, name, widget, **options)
 
 
-class ActivityResource(VersionedResource):
+class ActivityResource(CustomFieldsResource):
     """業務登録の表: one row is one business as it stands."""
 
     writer = ActivityWriter

@@ -6,7 +6,8 @@ from django.db.models import Q
 
 from common.business_number import BusinessNumberError, parse
 from organization.models import Department, Succession
-from registry.models import Activity, ActivityStatus, ActivityVersion, CollectingForm, with_forms
+from registry.custom_fields import values as custom_values
+from registry.models import Activity, ActivityStatus, ActivityVersion, CollectingForm, CustomField, with_forms
 from search.documents import DocumentKind, register
 from search.versioned import Versioned
 
@@ -41,6 +42,7 @@ def register_documents() -> None:
                 Activity: lambda rows: [row.pk for row in rows],
                 ActivityVersion: VERSIONS.of_versions,
                 CollectingForm: VERSIONS.of_parts,
+                CustomField: lambda rows: custom_values.entries_using(ActivityVersion, rows),
                 Department: lambda rows: VERSIONS.of_departments([row.pk for row in rows]),
                 Succession: lambda rows: VERSIONS.of_departments([row.before_id for row in rows]),
             },
@@ -76,6 +78,7 @@ VERSIONS = Versioned(
     view="view_activityversion",
     fields=FIELDS,
     texts=_texts,
+    custom_texts=custom_values.search_texts,
     number=_number,
     state_of=ActivityVersion.state_on,
     page="view_activity",

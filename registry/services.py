@@ -21,6 +21,7 @@ from organization.models import Department
 from organization.services import one_at_a_time
 from registry import collecting, departments, moving
 from registry.coming import lasting, timeline_of
+from registry.custom_fields import values as custom_values
 from registry.misfits import leftovers
 from registry.models import OTHER_NUMBER, UNDECIDED, Activity, ActivityStatus, ActivityVersion
 from registry.procedure import filings, steps
@@ -206,6 +207,7 @@ def _draft_after(
 ) -> ActivityVersion:
     draft = ActivityVersion(activity=version.activity, replaces=version, department=department)
     draft.is_searchable = version.is_searchable
+    draft.custom_values = version.custom_values
     filings.register_of(draft).ask_for_day(draft, starts_on)
     steps.ask_for_end(draft, ends_on, write, since=None)
     fill(draft, {name: getattr(version, name) for name in EDITABLE})
@@ -295,6 +297,7 @@ def fill(version: ActivityVersion, values: dict[str, Any]) -> None:
     for name in EDITABLE:
         if name in values:
             setattr(version, name, values[name])
+    custom_values.fill(version, values)
     version.full_clean()
     version.persons_lowest = version.persons_highest = None
     if version.persons.strip():

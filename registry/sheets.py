@@ -18,6 +18,7 @@ from printing import standing
 from printing.cells import Filler, Values
 from printing.sheets import Sheet, register
 from registry import links
+from registry.custom_fields import sheets as custom_sheets
 from registry.models import ActivityVersion, with_forms
 
 CODE = "activity"
@@ -44,6 +45,7 @@ def context(values: Values, layout: Mapping[str, Any], baseline: Values | None =
         "collected_from": form.option_row("collected_from", ["collection_note"], inline=True),
         "sensitive": form.option_row("sensitive", inline=True),
         "deceased": form.option_row("deceased", inline=True),
+        "custom": custom_sheets.rows(values.get(custom_sheets.KEY, [])),
         "links": [form.option_row(key, inline=True) for key in links.BOXES if key in layout["wording"]["labels"]],
     }
 
@@ -87,6 +89,7 @@ def complete(versions: Sequence[ActivityVersion], today: date) -> None:
 
     A business that was never registered has none to tell: its boxes stay empty.
     """
+    custom_sheets.complete(versions, today)
     by_day: dict[date, list[ActivityVersion]] = {}
     for version in versions:
         if version.valid_from is not None or version.replaces_id is not None:
@@ -134,7 +137,7 @@ def register_sheets() -> None:
             title="業務登録票",
             template=TEMPLATE,
             queryset=printable,
-            values=values,
+            values=lambda version: {**values(version), **custom_sheets.sheet_values(version)},
             context=context,
             form_date=_form_date,
             label=lambda version: f"{version.activity.number or ''} {version.name}".strip(),

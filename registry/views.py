@@ -17,6 +17,7 @@ from history.errors import StaleEdit
 from organization import rules
 from registry import impact_paper, offers, presenting, reading, services
 from registry.coming import timeline_of
+from registry.custom_fields.forms import custom_conflicts
 from registry.forms import AbolishActivityForm, EditActivityForm, NumberForm
 from registry.impact_subjects import of_activity
 from registry.kind_proposals import with_proposed_kinds
@@ -83,7 +84,8 @@ class EditActivityView(VersionFormView):
 
     def compare(self, form: Any, conflict: StaleEdit) -> list[Difference]:
         conflicts.refuse(form, conflict)
-        return conflicts.conflicts(form, conflict.current, form._meta.fields, reading.shown)
+        found = conflicts.conflicts(form, conflict.current, form._meta.fields, reading.shown)
+        return found + custom_conflicts(form, conflict.current)
 
 
 class ActivityStepView(VersionFormView):

@@ -63,6 +63,7 @@ class Versioned:
     department_of: Callable[[Any], Any] = attrgetter("department")
     department_path: str = "department"
     kept: Q | None = None
+    custom_texts: Texts = lambda versions: {}  # by label, of the fields that a municipality has added
 
     @property
     def is_decided(self) -> Q:
@@ -80,15 +81,17 @@ class Versioned:
         rows = rows.select_related(*(name for name in self.related if name not in shared)).prefetch_related(*shared)
         versions = list(rows.select_for_update(of=("self",)).prefetch_related(*self.prefetch).order_by("pk"))
         names = names_through_time({self.department_of(version).pk for version in versions})
-        texts = self._texts(versions)
+        custom = self.custom_texts(versions)
+        texts = {key: {**custom.get(key, {}), **standard} for key, standard in self._texts(versions).items()}
+        fields = [*self.fields, *{label: label for labels in custom.values() for label in labels}.items()]
         decided: dict[int, list[Any]] = defaultdict(list)
         found = []
         for version in versions:
             if self.has_decided(version):
                 decided[self._identity_of(version)].append(version)
             else:
-                found.append(self._document(Audience.DRAFT, [version], texts, names))
-        return found + [self._document(Audience.STAFF, each, texts, names) for each in decided.values()]
+                found.append(self._document(Audience.DRAFT, [version], fields, texts, names))
+        return found + [self._document(Audience.STAFF, each, fields, texts, names) for each in decided.values()]
 
     def drafts(self, user: Any) -> QuerySet:
         """Undecided versions in sight."""
@@ -160,12 +163,13 @@ class Versioned:
         self,
         audience: Audience,
         versions: list[Any],
+        fields: Sequence[tuple[str, str]],
         texts: Mapping[int, Mapping[str, str]],
         names: Mapping[int, list[OtherName]],
     ) -> Document:
         newest_first = sorted(versions, key=lambda row: (row.valid_from or date.max, row.pk), reverse=True)
         newest = newest_first[0]
-        lines = through_time(self.fields, [(version.valid_from, texts[version.pk]) for version in newest_first])
+        lines = through_time(fields, [(version.valid_from, texts[version.pk]) for version in newest_first])
         own = {self.department_of(version).full_name for version in versions}
         others = [one for row in newest_first for one in names[self.department_of(row).pk] if one.name not in own]
         lines += [

@@ -59,6 +59,7 @@ class Column:
     plain    the computed value, where the cell says more: the number of 「3件」
     order    an expression to sort by instead
     is_extra  shown and exported only on request (`extra_column`)
+    is_multiple  the expression is the text of a JSON list of `choices`; a row is found and counted under each
     group    its line in 条件を追加
     """
 
@@ -80,6 +81,7 @@ class Column:
     order: Any = None
     is_extra: bool = False
     group: str = "基本"
+    is_multiple: bool = False
 
     @cached_property
     def name(self) -> str:

@@ -56,7 +56,7 @@ class Page(Generic[Asked]):
     slug: str
     name: str
     title: str
-    questions: Sequence[Asked]
+    questions: Sequence[Asked] = field(compare=False)  # some are made anew whenever they are asked for
 
 
 @dataclass(frozen=True)

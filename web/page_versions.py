@@ -111,11 +111,13 @@ def _differences(
     pairs = [(before.get(key), entry) for key, entry in after.items()]
     for (old, new), changed in zip(pairs, changes.between(pairs), strict=True):
         fields = {str(field.verbose_name): field for field in new.tracked_fields}
+        shared_columns = [field for field in new.tracked_fields if hasattr(field, "changed_parts")]
         subject = new.instance.trail_subject + ("" if old else "（追加）")
         if old and len(keys) > 1 and not issubclass(model, HoldsSealed):
             subject += f"「{Truncator(str(new.instance)).chars(30)}」"
         for one in changed:
-            field, label = fields[one.label], f"{subject}　{one.label}"
+            field = fields.get(one.label) or shared_columns[0]  # a custom field has no column of its own
+            label = f"{subject}　{one.label}"
             name, is_json = field.name, any(isinstance(getattr(row, field.attname, ""), dict) for row in (old, new))
             is_default = old is None and field.has_default() and getattr(new, field.attname) == field.get_default()
             if name in parents or name.endswith(("lock", "digest")) or is_default:

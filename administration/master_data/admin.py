@@ -15,7 +15,7 @@ from web.list_admin import column_cell
 # These are edited under マスタ管理 alone.
 _LEFT_OUT = {
     "approvalpolicy", "closedday", "copypolicy", "executionpolicy", "feeschedule", "leadtime", "loggedsystem",
-    "responsepolicy", "selfcheckitem", "synonymlist",
+    "responsepolicy", "selfcheckitem", "synonymlist", "customfield",
 }  # fmt: skip
 
 

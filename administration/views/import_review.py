@@ -1,6 +1,6 @@
 """取込みの内容の確認: the sheet with the fate of each cell, the questions, and the entries as they will be stored."""
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Mapping
 from contextlib import suppress
 from dataclasses import replace
 from typing import Any
@@ -9,7 +9,7 @@ from django.http import Http404, HttpRequest, HttpResponse, QueryDict
 from django.urls import reverse
 from django.utils.functional import cached_property
 
-from administration.views.imports import go_on, visible_runs
+from administration.views.imports import announce_custom_fields, go_on, visible_runs
 from common.paging import ListPage
 from common.text import row_number
 from common.views import go_to, url_with
@@ -21,7 +21,7 @@ from exchange.departments import DepartmentName
 from exchange.drafts import Outcome
 from exchange.importing import review
 from exchange.importing.fates import Fate
-from exchange.importing.forms import AnswerForm, CorrectionForm, FillForm, OperationForm, TargetsForm
+from exchange.importing.forms import AnswerForm, CorrectionForm, FillForm, KeepColumnForm, OperationForm, TargetsForm
 from exchange.importing.operations import Kind, Range
 from exchange.models import ImportRow, ImportRun, ImportSheetPart
 from web.filters import ChipFilter
@@ -58,6 +58,10 @@ class ViewImportView(ListView):
     @cached_property
     def register_columns(self) -> dict[str, Column]:
         return {one.label: one for one in registers.get(self.run.register).resource().columns if not one.readonly}
+
+    @property
+    def custom_kinds(self) -> Mapping[str, str]:
+        return registers.get(self.run.register).resource.custom_kinds
 
     def number(self, name: str) -> int | None:
         """Of the query string, as far as a column holds it."""
@@ -141,6 +145,7 @@ class ViewImportView(ListView):
             "edit_url": self.url(range=""),
             "kinds": [kind for kind in Kind if kind != Kind.FORM],
             "targets": list(self.register_columns),
+            "custom_kinds": self.custom_kinds,
         }
         context["pager"] = replace(page, previous=self._page_url(page.previous), next=self._page_url(page.next))
         questions = list(map(self._linked, self.report.get("questions", ())))
@@ -250,8 +255,11 @@ class _ReviewStep(ViewImportView):
         self.form = self.get_form()
         if self.form.is_valid():
             with refusals_in(self.form):
-                return self.go_back(services.review(self.run, actor=self.user, **self.form.arguments()))
+                return self.go_back(self.perform())
         return self.get(request)
+
+    def perform(self) -> ImportRun:
+        return services.review(self.run, actor=self.user, **self.form.arguments())
 
     def go_back(self, run: ImportRun) -> HttpResponse:
         if run.job is not None and run.job.is_unfinished:
@@ -284,7 +292,18 @@ class AnswerView(_ReviewStep):
 
     def get_form(self) -> Any:
         questions = self.report.get("questions", ())
+        if self.request.POST.get("answer") == "keep":
+            headings = {question["key"]: question["heading"] for question in questions if "heading" in question}
+            return KeepColumnForm(self.request.POST, headings=headings, kinds=self.custom_kinds)
         return AnswerForm(self.request.POST, questions=questions, columns=self.register_columns)
+
+    def perform(self) -> ImportRun:
+        if not isinstance(self.form, KeepColumnForm):
+            return super().perform()
+        kinds = {self.form.heading: self.form.cleaned_data["custom_kind"]}
+        run = services.keep_columns(self.run, actor=self.user, kinds=kinds)
+        announce_custom_fields(self.request, kinds)
+        return run
 
 
 class CorrectView(_ReviewStep):

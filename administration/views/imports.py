@@ -1,5 +1,6 @@
 """取込みのページ: upload, look at every row, confirm."""
 
+from collections.abc import Iterable
 from io import BytesIO
 from typing import Any
 
@@ -111,12 +112,24 @@ class ImportColumnsView(ImportValuesView):
     """列の対応."""
 
     form_class = ColumnsForm
-    form_takes = {"report": "report", "options": "said", "columns": "columns"}
+    form_takes = {"report": "report", "options": "said", "columns": "columns", "can_keep": "can_keep"}
     template_name = "exchange/import_columns.html"
 
     @property
     def columns(self) -> list[Any]:
         return registers.get(self.object.register).resource().columns
+
+    @property
+    def can_keep(self) -> bool:
+        return bool(registers.get(self.object.register).resource.custom_kinds)
+
+    def perform(self, form: ColumnsForm) -> ImportRun:
+        kinds = form.kept_columns()
+        if not kinds:
+            return self.call_service(**form.arguments())
+        run = services.keep_columns(self.object, actor=self.user, kinds=kinds, **form.arguments())
+        announce_custom_fields(self.request, kinds)
+        return run
 
     def succeed(self, result: ImportRun) -> HttpResponse:
         page = "import_values" if report_of(result).get("unknown") else "view_import"
@@ -185,6 +198,13 @@ def visible_runs(request: HttpRequest) -> QuerySet[ImportRun]:
 
 def _run(request: HttpRequest, pk: int, action: str) -> ImportRun:
     return rules.find(visible_runs(request), request.user, action, pk=pk)
+
+
+def announce_custom_fields(request: HttpRequest, headings: Iterable[str]) -> None:
+    names = "」「".join(headings)
+    messages.success(
+        request, f"「{names}」を、公表しない独自項目として追加しました。設定は、マスタ管理で変更できます。"
+    )
 
 
 def go_on(request: HttpRequest, run: ImportRun, page: str = "view_import") -> HttpResponse:

@@ -5,6 +5,7 @@ from typing import Any
 
 from django import forms
 from django.core.exceptions import ValidationError
+from django.http import QueryDict
 
 from common.forms import WardForm
 from common.limits import MAX_TEXT
@@ -131,6 +132,22 @@ class AnswerForm(WardForm):
     def arguments(self) -> dict[str, Any]:
         """As `clean` has found them."""
         return self.added | {"note": "確認事項への回答"}
+
+
+class KeepColumnForm(WardForm):
+    """The answer that an unknown column becomes a custom field (独自項目)."""
+
+    question = forms.ChoiceField(label="確認事項", error_messages={"invalid_choice": ANSWERED})
+
+    def __init__(self, data: QueryDict, *, headings: Mapping[str, str], kinds: Mapping[str, str]) -> None:
+        super().__init__(data)
+        self.headings = headings
+        self.fields["question"].choices = list(headings.items())  # type: ignore[attr-defined]
+        self.fields["custom_kind"] = forms.ChoiceField(label="入力方法", choices=list(kinds.items()))
+
+    @property
+    def heading(self) -> str:
+        return self.headings[self.cleaned_data["question"]]
 
 
 class FillForm(WardForm):

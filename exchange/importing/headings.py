@@ -71,7 +71,12 @@ class Headings:
             labels[gist(key)].add(label)
         self.alike = {key: same.pop() for key, same in labels.items() if len(same) == 1 and key}
         self._nearest = cache(self._find_nearest)  # a header may stand again on each printed page
-        self.chosen = {name_key(heading): label for heading, label in chosen.items()}
+        self.chosen = {}
+        for heading, label in chosen.items():
+            if not label or label in self.columns:
+                self.chosen[name_key(heading)] = label
+            elif heading_key(label) in self.known:  # a custom field that was renamed since the choice
+                self.chosen[name_key(heading)] = self.known[heading_key(label)][0]
 
     def label_of(self, text: str) -> str:
         """The register's heading that one cell means; empty for none."""

@@ -1,11 +1,12 @@
 """The habits of hand-kept tables, resolved before a register reads a cell: 同上, dashes, tick boxes, date serials."""
 
 import re
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 from datetime import date, timedelta
 
 from common.plausibility.kinds import Kind, normalised
-from common.values import dates, ticks
+from common.text import name_key
+from common.values import dates, listed, ticks
 from common.values.ticks import TICKED, UNTICKED
 from common.wareki import format_date
 from exchange.cells import Answer, Choice, Day, PartialDay, used
@@ -121,6 +122,22 @@ class Tidier:
         elif column.kind is Kind.CHOICE:  # 「有・」 is left where 無 is struck out or deleted
             text = short.strip("・･／/、 　") or text
         return text
+
+
+def words_to_choose(cells: Iterable[str], *, is_multiple: bool) -> list[str]:
+    """Return the choices that a column's cells name, each once."""
+    found: dict[str, str] = {}
+    for cell in cells:
+        if boxes := _BOX.findall(cell):
+            words = [label.strip("、,・ 　\n") for _, label in boxes]
+        elif is_multiple:
+            words = listed(cell)
+        else:
+            words = [" ".join(cell.split())]
+        for word in words:
+            if word and word not in DITTO | SAME_AS_LEFT and not _DASH.fullmatch(word):
+                found.setdefault(name_key(word), word)
+    return list(found.values())
 
 
 def _joined(column: Column, sources: Sequence[Source], texts: Sequence[str], record: Record) -> str:

@@ -17,6 +17,7 @@ from file_register.reading import shown
 from organization import modules, rules
 from organization.models import Department, User
 from registry import reading
+from registry.custom_fields import values as custom_values
 from registry.models import UNDECIDED, ActivityStatus, ActivityVersion
 from web.interview import CHIPS, Block, Question
 from web.routes import link_to
@@ -46,7 +47,7 @@ def answers_of(version: Version, names: Sequence[str]) -> dict[str, Any]:
     else:
         own = {"keeping": "", "persons": ""}
     return {name: getattr(version, name) for name in names if hasattr(version, name)} | {
-        name: value for name, value in own.items() if name in names
+        name: value for name, value in (own | custom_values.by_name(version)).items() if name in names
     }
 
 
@@ -54,6 +55,8 @@ def text_of(version: Version, question: Question) -> str:
     """The answer as a person reads it."""
     if question.key == "business":
         return "、".join(names_of(version.activities).values()) if isinstance(version, PersonalFileVersion) else ""
+    if custom_values.is_custom(question.key):
+        return custom_values.field_named(question.key).text_in(version.custom_values)
     values = answers_of(version, question.fields)
     if question.choices:
         return question.choices[values["keeping"]].label if values["keeping"] else ""
@@ -72,6 +75,7 @@ def applies(question: Question, version: Version) -> bool:
 def ask(form: WardModelForm, version: Version, asked: Sequence[Question], *, is_strict: bool = False) -> list[Block]:
     """Word the fields of `form` as the questions. `is_strict`: what is needed may not be left for later."""
     asked = [one for one in asked if applies(one, version)]
+    asked = [question for question in asked if question.key in form.fields or not custom_values.is_custom(question.key)]
     added = [name for one in asked for name in one.fields if name in ("keeping", "persons")]
     if "keeping" in added:
         offered = QUESTIONS["keeping"].choices
@@ -96,6 +100,8 @@ def _block(form: forms.BaseForm, version: Version, question: Question) -> Block:
         said = text_of(version, question) or "未記入"
     else:
         said = text_of(version, question) if question.when == "drafted" else ""
+    if custom_values.is_custom(question.key):  # its label and hint are a user's words, and stay as they are
+        return Block(question, "", fields, [], said=said)
     return Block(question, question.word(*fields), fields or more, more if fields else [], said=said)
 
 

@@ -13,7 +13,17 @@ from common.municipality import localize
 from file_register import sheets as file_sheets
 from file_register.interview import forms
 from file_register.interview.facts import Version, files_of
-from file_register.interview.steps import ACTIVITY, FILE, Step, is_new, kind_of, lacks_keeping, needed_of, url_for
+from file_register.interview.steps import (
+    ACTIVITY,
+    FILE,
+    Step,
+    is_new,
+    kind_of,
+    lacks_keeping,
+    needed_of,
+    pages_of,
+    url_for,
+)
 from file_register.models import PersonalFileVersion
 from organization import modules, rules
 from organization.http import SignedInRequest
@@ -33,7 +43,7 @@ from web.sheets import sheet_html
 
 
 def _answers(version: Version) -> Iterator[Answer]:
-    for page in kind_of(version).pages:
+    for page in pages_of(version):
         for question in page.questions:
             if question.key != "entry_name" and forms.applies(question, version):
                 is_needed = not {*needed_of(version), "keeping", "persons"}.isdisjoint(question.fields)

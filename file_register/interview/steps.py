@@ -10,6 +10,7 @@ from file_register.interview.facts import Version
 from file_register.models import PersonalFileVersion
 from file_register.services.steps import required_on
 from organization import modules
+from registry.custom_fields import values as custom_values
 from registry.models import ActivityStatus, ActivityVersion
 from registry.procedure import filings
 from registry.services import REQUIRED_TO_SUBMIT
@@ -27,6 +28,7 @@ class Kind:
     pages: list[Page[Question]]
 
 
+CUSTOM_PAGE = "custom"
 QUESTIONS = read_questions("filing", Question)
 _PAGES = read_pages("filing", QUESTIONS)
 ACTIVITY = Kind("activity", "業務", "print_activity", ActivityVersion, _PAGES["activity"])
@@ -35,6 +37,16 @@ FILE = Kind("personal_file", "個人情報ファイル", "print_file_entry", Per
 
 def kind_of(version: Version) -> Kind:
     return ACTIVITY if isinstance(version, ActivityVersion) else FILE
+
+
+def pages_of(version: Version) -> list[Page[Question]]:
+    """The municipality's custom fields are asked on a last page."""
+    pages = kind_of(version).pages
+    fields = custom_values.fields_of(version)
+    if not fields:
+        return pages
+    questions = [Question(field.name, field.label, fields=[field.name], label=field.label) for field in fields]
+    return [*pages, Page(CUSTOM_PAGE, "独自項目", "つぎの項目も入力してください", questions)]
 
 
 def url_for(verb: str, version: Version, *args: str) -> str:
@@ -53,9 +65,10 @@ def is_new(version: Version) -> bool:
 
 def needed_of(version: Version) -> list[str]:
     """The fields without which a page is not left. A new 業務 must say what its file is drafted from."""
+    custom = [field.name for field in custom_values.required_fields(version)]
     if kind_of(version) is FILE:
-        return required_on(timezone.localdate())
-    return [*REQUIRED_TO_SUBMIT, *(["items", "has_sensitive", "collected_from"] if is_new(version) else [])]
+        return [*required_on(timezone.localdate()), *custom]
+    return [*REQUIRED_TO_SUBMIT, *custom, *(["items", "has_sensitive", "collected_from"] if is_new(version) else [])]
 
 
 def lacks_keeping(version: Version) -> bool:
@@ -81,16 +94,21 @@ class Step:
 
     @property
     def place(self) -> tuple[int, int]:
-        return self.record.pk if self.kind is FILE else 0, self.kind.pages.index(self.page)
+        slugs = [*(page.slug for page in self.kind.pages), CUSTOM_PAGE]
+        return self.record.pk if self.kind is FILE else 0, slugs.index(self.page.slug)
 
     @property
     def is_awaited(self) -> bool:
+        if self.page.slug == CUSTOM_PAGE:
+            return bool(custom_values.missing_labels(self.record))
         return not self.is_done
 
     @property
     def is_done(self) -> bool:
         if not self.record.pk:
             return False
+        if self.page.slug == CUSTOM_PAGE:
+            return bool(self.record.custom_values) and not self.is_awaited
         if self.page.slug == "keeping":
             return not lacks_keeping(self.record) or len(filings.parts_of(self.record)) > 1
         if self.page.slug == "entry" and not (self.record.lock or self.record.replaces_id):  # drafted, and never seen
@@ -106,7 +124,7 @@ def steps_of(version: Version) -> list[Step]:
         Step(part, page)
         for part in parts
         if part.status == ActivityStatus.DRAFT
-        for page in kind_of(part).pages
+        for page in pages_of(part)
         if page.slug != "file" or kind_of(parts[0]) is FILE
     ]
 

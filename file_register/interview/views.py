@@ -18,7 +18,17 @@ from file_register.forms import CreatePersonalFileForm, EditPersonalFileForm, Pe
 from file_register.impact import of_file
 from file_register.interview import forms, services
 from file_register.interview.facts import Version, is_same, related_to
-from file_register.interview.steps import ACTIVITY, FILE, Step, check_url, label_of, resume_url, steps_of, url_for
+from file_register.interview.steps import (
+    ACTIVITY,
+    FILE,
+    Step,
+    check_url,
+    label_of,
+    pages_of,
+    resume_url,
+    steps_of,
+    url_for,
+)
 from file_register.models import PersonalFileVersion
 from file_register.services import create_personal_file
 from organization import modules, rules
@@ -133,7 +143,7 @@ class AnswerView(VersionView):
 
     def get_object(self) -> Version:
         version: Version = self.find(self.kind.model.objects.filter(ends_on=None))
-        self.step = Step(version, find_page(self.kind.pages, self.kwargs["slug"]))
+        self.step = Step(version, find_page(pages_of(version), self.kwargs["slug"]))
         return version
 
     def get_form_class(self) -> type[BaseForm]:
@@ -199,7 +209,7 @@ class ChangeView(VersionView):
 
     def get_form(self, form_class: type[WardModelForm] | None = None) -> WardModelForm:
         form: WardModelForm = super().get_form(form_class)
-        asked = [one for page in self.kind.pages for one in page.questions if one.key != "entry_name"]
+        asked = [one for page in pages_of(self.object) for one in page.questions if one.key != "entry_name"]
         self.blocks = forms.ask(form, self.object, [] if self.is_released else asked)
         forms.narrow(form, self.blocks)
         choices = [(url_for("edit", one), label_of(one)) for one, is_open in self.related.items() if is_open]

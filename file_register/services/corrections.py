@@ -16,7 +16,7 @@ from file_register import duties, reading
 from file_register.kinds import UNDECIDED, FileStatus
 from file_register.models import FileActivity, PersonalFileVersion
 from file_register.services import steps
-from file_register.services.drafting import EDITABLE, follow_split, link_activities
+from file_register.services.drafting import COPIED, EDITABLE, follow_split, link_activities
 from file_register.services.errors import FileIncomplete
 from file_register.services.locks import locked_file
 from file_register.services.published_copies import keep_published_words
@@ -225,7 +225,7 @@ def register_effects() -> None:
 
 
 def _before_rewrite(row: PersonalFileVersion, write: Write, **kwargs: Any) -> None:
-    keep_published_words(row, write, EDITABLE)
+    keep_published_words(row, write, COPIED)
 
 
 def _of_registration(version: PersonalFileVersion) -> Iterator[Effect]:

@@ -18,6 +18,7 @@ from history.writing import Actor, Write
 from organization import rules
 from organization.locks import locked
 from organization.models import Department
+from registry.custom_fields import values as custom_values
 from registry.models import UNDECIDED, Activity, ActivityVersion
 from registry.procedure import filings
 from registry.procedure.steps import AsksForEnd
@@ -30,6 +31,7 @@ EDITABLE = [
     "invites_proposals", "proposal_office", "anonymised_summary", "anonymised_office", "anonymised_period", "remarks",
     "held_from", "exclusions", "is_withheld", "withheld_parts", "published_items", "withholding_reason",
 ]  # fmt: skip
+COPIED = [*EDITABLE, "custom_values"]  # what a version takes from the one before it
 
 
 @once()
@@ -57,6 +59,7 @@ def create_personal_file(
     file.store_as(actor, action="create_personal_file")
     filled = starting_values(department, timezone.localdate()) | only_editable(values)
     version = PersonalFileVersion(file=file, department=department, source_note=source_note, **filled)
+    custom_values.fill(version, values)
     activities = list(activities)
     version.filed_with = _lead_among(activities, version) if together else None
     version.store_as(actor, action="create_personal_file")
@@ -90,9 +93,10 @@ def edit_personal_file(
         version.filed_with = (_lead_among(activities, version) if together else None) or (lead if stays else None)
     for name, value in only_editable(values).items():
         setattr(version, name, value)
+    custom_values.fill(version, values)
     version.full_clean()
     # A draft may have been published before its registration was undone.
-    keep_published_words(version, Write(actor, "edit_personal_file", ""), EDITABLE)
+    keep_published_words(version, Write(actor, "edit_personal_file", ""), COPIED)
     version.save_as(actor, action="edit_personal_file")
     if activities is not None:
         link_activities(version, activities, actor=actor, action="edit_personal_file")

@@ -10,6 +10,7 @@ from file_register import sheets
 from file_register.kinds import FileStatus
 from file_register.models import PersonalFileVersion, PublicEntry, PublishedState
 from history.writing import Write
+from registry.custom_fields.values import public_values
 from registry.procedure.steps import store
 
 
@@ -30,7 +31,7 @@ def keep_published_words(row: PersonalFileVersion, write: Write, fields: Sequenc
 
 
 def _words(version: PersonalFileVersion) -> tuple[Any, ...]:
-    return sheets.values(version), sorted(version.withheld_parts)
+    return sheets.values(version), sorted(version.withheld_parts), public_values(version)
 
 
 def _point(old: PersonalFileVersion, new: PersonalFileVersion, write: Write) -> None:

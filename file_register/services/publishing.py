@@ -31,6 +31,7 @@ from history.errors import ReasonRequired
 from history.writing import Actor, Write
 from organization import rules
 from organization.locks import locked
+from registry.custom_fields.values import public_values
 
 AHEAD = "本日より後の日付です。実施した日を入力してください。"
 
@@ -142,7 +143,8 @@ def entry_following(file: int, write: Write) -> Iterator[None]:
 
 def _own_words(version: PersonalFileVersion) -> tuple[object, ...]:
     """But for the names that a transfer writes."""
-    return {**sheets.values(version), "organ_name": "", "section_name": ""}, sorted(version.withheld_parts)
+    texts = {**sheets.values(version), "organ_name": "", "section_name": ""}
+    return texts, sorted(version.withheld_parts), public_values(version)
 
 
 def refuse_ahead(field: str, day: date | None) -> None:

@@ -8,7 +8,7 @@ from django.db import transaction
 from file_register.defaults import organ_name as default_organ_name
 from file_register.kinds import UNDECIDED, FileStatus
 from file_register.models import PersonalFileVersion
-from file_register.services.drafting import EDITABLE, link_activities
+from file_register.services.drafting import COPIED, link_activities
 from file_register.services.errors import NoSuccessor
 from file_register.services.locks import locked_file
 from file_register.services.steps import refuse_unless_newest
@@ -44,7 +44,7 @@ def rename_file_section(
         raise NoSuccessor
     names = _checked_names(department, section_name, organ_name)
     version.store_as(actor, action=ACTION, reason=reason, valid_to=on)
-    kept = {name: getattr(version, name) for name in EDITABLE}
+    kept = {name: getattr(version, name) for name in COPIED}
     renamed = PersonalFileVersion(
         **kept | names,
         file=file,

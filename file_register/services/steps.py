@@ -15,7 +15,7 @@ from file_register.defaults import organ_name
 from file_register.kinds import UNDECIDED, FileStatus
 from file_register.models import PersonalFileVersion
 from file_register.services.counting import count_today
-from file_register.services.drafting import EDITABLE, follow_split, link_activities
+from file_register.services.drafting import COPIED, EDITABLE, follow_split, link_activities
 from file_register.services.errors import Abolished, AlreadyChanged, ChangeUnderWay
 from file_register.services.locks import locked_file, locked_version
 from history.errors import DomainError
@@ -178,7 +178,7 @@ def _draft_after(
     draft = PersonalFileVersion(file=version.file, replaces=version, department=department, filed_with=filed_with)
     filings.register_of(draft).ask_for_day(draft, starts_on)
     steps.ask_for_end(draft, ends_on, write, since=version.valid_from)
-    for name in EDITABLE:
+    for name in COPIED:
         setattr(draft, name, getattr(version, name))
     if department != version.department:
         draft.organ_name, draft.section_name = organ_name(department), department.full_name

@@ -8,7 +8,7 @@ from django.utils import timezone
 
 from file_register.kinds import FileStatus
 from file_register.models import FileActivity, PersonalFileVersion
-from file_register.services.drafting import EDITABLE, link_activities
+from file_register.services.drafting import COPIED, link_activities
 from file_register.services.renaming import names_of
 from organization.reassignment import Transferring
 from registry.models import ActivityVersion
@@ -41,7 +41,7 @@ def change_from(version: PersonalFileVersion, values: Mapping[str, object], tran
     if version.valid_from is None or version.valid_from >= on:
         transferring.change(version, **values)
         return
-    kept = {name: getattr(version, name) for name in (*EDITABLE, "file", "valid_to", "registered_on", "source_note")}
+    kept = {name: getattr(version, name) for name in (*COPIED, "file", "valid_to", "registered_on", "source_note")}
     moved = store(PersonalFileVersion(**kept | values, status=FileStatus.REGISTERED, valid_from=on, moved=True), write)
     transferring.created(moved, status=FileStatus.WITHDRAWN, valid_from=None, valid_to=None)
     link_activities(moved, version.activities, actor=write.actor, action=write.action, reason=write.reason)

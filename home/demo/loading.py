@@ -20,6 +20,7 @@ from dispatches.services.upgrade import register_issued
 from files import issued
 from history.writing import SYSTEM, request_id
 from home.demo import assessments, audits, council, incidents, proposals, registers, reports, requests, surveys
+from home.demo.custom_fields import load_custom_fields
 from home.demo.oversight import load_oversight
 from home.demo.past import load_past
 from home.demo.safeguards import load_safeguards
@@ -58,6 +59,7 @@ def load_samples(ward: str, today: date) -> None:
     with request_id(uuid.uuid4().hex):
         _give_address(scenario)
         _number_forms(scenario)
+        load_custom_fields(scenario)
         LeadTime(days=14, basis=SAMPLE).save_as(SYSTEM, action="load_demo")
         proposals.settle_old_proposals(scenario)
         requests.finish_old_requests(scenario)

@@ -93,6 +93,7 @@ MIDDLEWARE = [
     "django_htmx.middleware.HtmxMiddleware",
     "organization.middleware.PermissionTableMiddleware",
     "signin.limits.LimitMiddleware",
+    "registry.custom_fields.middleware.CustomFieldsMiddleware",
     "registry.transfers.middleware.DueTransfersMiddleware",
     "registry.copies.middleware.CopiesMiddleware",
     "public.site.middleware.publication_messages",

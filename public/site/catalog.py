@@ -27,6 +27,7 @@ from public.registers import REGISTERS, Register
 from public.searching import GUIDE_WORDS, MINUTES_WORDS
 from public.setting import Setting
 from public.yearly import issued_tables
+from registry.models import CustomField
 from reports.models import Erratum
 
 
@@ -129,6 +130,8 @@ def _frame(setting: Setting) -> Iterator[Item]:
     yield Item(f"{front}#layouts", label, "PDFの様式", facts=[one.as_mapping() for one in layouts])
     for field in activities.fields(setting):
         yield Item(f"{front}#{field.key}", "業務登録簿の項目", field.page_label or field.label)
+    for custom in setting.custom_fields_of(CustomField.Register.FILE):
+        yield Item(f"{front}#{custom.name}", "個人情報ファイル簿の項目", custom.label)
 
 
 Source = Callable[[Setting], Iterable[Item]]

@@ -42,6 +42,7 @@ class FiledVersion(VersionModel):
     """A version of either register. With `ends_on` it asks for 廃止: it takes the same steps, and is never in force."""
 
     REGISTER: ClassVar[str]  # as a custom field names it
+    printed_fields: list[CustomField] | None = None  # registry.custom_fields.sheets.complete
 
     custom_values = CustomValuesField("独自項目", default=dict, blank=True, editable=False)
     ends_on = models.DateField("廃止の希望日", null=True, blank=True, editable=False)

@@ -26,7 +26,8 @@ class Option(TypedDict):
 
 
 class OptionsField(models.JSONField):
-    def in_words(self, options: list[Option]) -> str:
+    @staticmethod
+    def in_words(options: list[Option]) -> str:
         labels = []
         for option in options:
             suffix = "（使用終了）" if option["is_retired"] else ""

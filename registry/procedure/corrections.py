@@ -40,7 +40,7 @@ def correct(
     version = register.locked(version, write)
     version.check_lock(lock)
     before, was_empty = register.content(version), empty_fields(version, register.required())
-    typed = {name: values[name] for name in register.editable if name in values}
+    typed = {name: values[name] for name in before if name in values and name != PARTS}
     register.fill(version, {name: value for name, value in typed.items() if not is_same(value, before[name])}, write)
     if emptied := [name for name in empty_fields(version, register.required()) if name not in was_empty]:
         raise ValidationError(dict.fromkeys(emptied, "登録に必要な項目のため、空欄にはできません。"))

@@ -15,6 +15,7 @@ from organization.locks import lock_parents
 from organization.models import User
 from organization.paper_approvals import note_of, works_alone
 from registry.coming import TIMELINES
+from registry.custom_fields import values as custom_values
 from registry.models import UNDECIDED, FiledVersion
 from registry.procedure.approvals import require_same_owner
 from registry.procedure.registers import Register
@@ -78,11 +79,16 @@ def submit(version: Version, *, actor: Actor, on: date | None = None, to: Status
     version, parts = _locked(version, actor, "submit")
     for part in _open_to(actor, "submit", parts, version):
         its = register_of(part)
-        if not part.ends_on and (missing := empty_fields(part, its.required(on))):
-            labels = [str(part._meta.get_field(name).verbose_name) for name in missing]
+        if not part.ends_on and (labels := _missing_labels(part, on)):
             raise its.incomplete(labels, f"{its.noun}「{part.name}」の" if len(parts) > 1 else "")
         store(part, Write(actor, its.submit, ""), status=to, return_reason="")
     return version
+
+
+def _missing_labels(version: FiledVersion, on: date | None) -> list[str]:
+    register = register_of(version)
+    labels = [register.label(name) for name in empty_fields(version, register.required(on))]
+    return labels + custom_values.missing_labels(version)
 
 
 def goes_to_head(actor: Actor, *, has_records: bool = False) -> bool:

@@ -18,6 +18,7 @@ from organization.charge_holders import holders
 from organization.locks import lock_parents, lock_rows
 from organization.models import Department, Role
 from registry.coming import CARRY, Content, Plan, Timeline, lasting, version_on
+from registry.custom_fields import values as custom_values
 from registry.duplicates import is_nearly_same
 from registry.procedure.steps import Incomplete, Status, ending_of, give_way, rewrite, store, with_paper_approval
 
@@ -71,10 +72,13 @@ class Register(Timeline):
         return version.department  # type: ignore[no-any-return]
 
     def label(self, name: str) -> str:
+        if custom_values.is_custom(name):
+            return custom_values.field_named(name).label
         return self.parts_label if name == PARTS else super().label(name)
 
     def content(self, version: Any) -> dict[str, Any]:
-        return {name: getattr(version, name) for name in self.editable} | {PARTS: self.parts(version)}
+        columns = {name: getattr(version, name) for name in self.editable}
+        return columns | custom_values.by_name(version) | {PARTS: self.parts(version)}
 
     def say(self, version: Any, values: Content, write: Write) -> None:
         """Save some of `content`."""
@@ -279,7 +283,9 @@ class Register(Timeline):
     def fill(self, version: Any, values: Mapping[str, Any], write: Write) -> None:
         """Set editable `values` and what follows from them, and validate; the version is not saved."""
         for name, value in values.items():
-            setattr(version, name, value)
+            if not custom_values.is_custom(name):
+                setattr(version, name, value)
+        custom_values.fill(version, values)
         version.full_clean()
 
     def parts(self, version: Any) -> Any:

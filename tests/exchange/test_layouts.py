@@ -1,10 +1,12 @@
-"""The operations that the reader proposes, and those of the clerk; no database is needed."""
+"""The operations that the reader proposes, and those of the clerk."""
 
 import pytest
 
 from exchange.importing import matchings
 from exchange.importing.operations import Operation, Range
 from tests.exchange.test_reading import CLEAN, HEAD, ROWS, book, cells, text, understood
+
+pytestmark = [pytest.mark.django_db, pytest.mark.quick]  # a register's columns include its custom fields
 
 ITEMS = [*HEAD, "記録項目"]
 CONTRACT = ["No", "業務の名称", "所管課", "委託の内容", "委託先", "委託期間"]

@@ -1,4 +1,4 @@
-"""Tables as offices keep them, up to the register's headings; no database is needed."""
+"""Tables as offices keep them, up to the register's headings."""
 
 import io
 from pathlib import Path
@@ -12,6 +12,8 @@ from exchange import importing, registers
 from exchange.errors import Unreadable
 from exchange.importing import report
 from exchange.options import Options
+
+pytestmark = [pytest.mark.django_db, pytest.mark.quick]  # a register's columns include its custom fields
 
 FILES = Path(__file__).parent / "files"
 HEAD = ["業務の名称", "所管課", "登録年月日"]

@@ -1,4 +1,4 @@
-"""Headings in other municipalities' words; no database is needed."""
+"""Headings in other municipalities' words."""
 
 import io
 
@@ -10,6 +10,8 @@ from exchange.importing import report
 from exchange.importing.headings import Headings
 from exchange.options import Options
 from tests.exchange.test_reading import NAME, book, cells, text, understood
+
+pytestmark = [pytest.mark.django_db, pytest.mark.quick]  # a register's columns include its custom fields
 
 
 @pytest.mark.parametrize(

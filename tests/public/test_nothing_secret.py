@@ -55,6 +55,7 @@ from tests.public.factories import (
     stood,
     ward,
 )
+from tests.registry.custom_fields.factories import custom_field
 from tests.seeds import seed_layouts
 from tests.wards import shared
 
@@ -75,6 +76,7 @@ class Scene:
         self.keys: dict[str, list] = {"files": [], "activities": []}
         self.minutes: list = []
         self._policies()
+        self.custom_fields = {register: self._custom_fields(register) for register in ("activity", "file")}
         self._activities()
         self._files()
         self._councils()
@@ -96,12 +98,28 @@ class Scene:
         small = FilePolicy(publishes_small=False, **self.marks.fill(FilePolicy, "request_office"))
         small.save_as(self.actor, action="edit_reference", reason=self.marks.hidden())
 
+    def _custom_fields(self, register):
+        shown = self.marks.shown
+        hidden = self.marks.hidden
+        return [
+            custom_field(register, shown(), hint=hidden(), is_public=True),
+            custom_field(register, shown(), "single", [shown(), hidden()], is_public=True),
+            custom_field(register, hidden(), hint=hidden()),
+            custom_field(register, hidden(), "multiple", [hidden()]),
+        ]
+
+    def _custom_values(self, register, is_shown):
+        public = [self.marks.shown(), "c1"] if is_shown else [self.marks.hidden(), "c2"]
+        names = [field.name for field in self.custom_fields[register]]
+        return dict(zip(names, [*public, self.marks.hidden(), ["c1"]], strict=True))
+
     def _activity(self, *shown, identity=None, **values):
         identity = identity or activity()
         self.keys["activities"].append(identity.token)
         fill = self.marks.fill(ActivityVersion, *shown) | {"item_kinds": ["health"], "has_deceased": True}
         if not {"abolished_on"} & values.keys():
             fill["abolition_reason"] = ""
+        fill["custom_values"] = self._custom_values("activity", "purpose" in shown)
         numbers = {"persons_lowest": PERSONS, "persons_highest": PERSONS}
         row = activity_version(identity, self.office, self.actor, self.marks.hidden(), **fill | numbers | values)
         for removed in (False, True):
@@ -123,6 +141,7 @@ class Scene:
         file = file or personal_file(abolition_reason="")
         self.keys["files"].append(file.token)
         fill = self.marks.fill(PersonalFileVersion, *shown) | values
+        fill["custom_values"] = self._custom_values("file", "purpose" in shown)
         row = file_version(file, self.office, self.actor, self.marks.hidden(), **fill)
         if not file.counts.exists():
             count(file, lowest=PERSONS, highest=PERSONS, **self.marks.fill(FileCount))

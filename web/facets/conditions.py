@@ -6,6 +6,7 @@ f.期限.from=R8.4&f.期限.to=R8.9   both included; dates or numbers
 f.期限.empty=1                    or empty; 0: or not empty
 """
 
+import json
 import re
 import unicodedata
 from dataclasses import dataclass
@@ -64,6 +65,8 @@ class Condition:
         return reduce(or_, (filled if blank else empty for blank in self.blanks), found)
 
     def _among(self, name: str) -> Q:
+        if self.facet.column.is_multiple:
+            return reduce(or_, (Q((f"{name}__contains", json.dumps(token))) for token in self.tokens), Q())
         if self.facet.kind in DAYS:
             years = ((date(int(one), 4, 1), date(int(one) + 1, 3, 31)) for one in self.tokens)
             return reduce(or_, (Q((f"{name}__range", days)) for days in years), Q())

@@ -1,5 +1,6 @@
 """What a column is to the database: its kind and its expression, as declared or as its model field has them."""
 
+import json
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import date, datetime
@@ -10,7 +11,7 @@ from django.core.exceptions import FieldDoesNotExist
 from django.db import models
 from django.db.models import Case, F, QuerySet, Value, When
 from django.db.models.functions import NullIf, TruncDate
-from django.db.models.lookups import Exact
+from django.db.models.lookups import Contains, Exact
 from django.utils import timezone
 
 from common import fiscal_year
@@ -53,6 +54,12 @@ class Facet:
         if self.kind in DAYS:
             return str(fiscal_year.of(as_day(value)))
         return FILLED if self.kind is Kind.LONG_TEXT else _token(value)
+
+    def tokens(self, value: object) -> list[str]:
+        """Return every group that `value` is counted in."""
+        if self.column.is_multiple and value:
+            return list(json.loads(str(value)))
+        return [self.token(value)]
 
     def label(self, token: str) -> str:
         """Of a group."""
@@ -156,7 +163,9 @@ def _typed(column: Column, expression: Any, rows: QuerySet[Any], kind: Kind | No
     if found is None:
         return None
     kind, is_text = column.kind or kind or found, isinstance(output, models.CharField | models.TextField)
-    if choices and kind is Kind.CHOICE:
+    if column.is_multiple:
+        order = Case(*(When(Contains(order, json.dumps(code)), then=at) for at, code in enumerate(choices)))
+    elif choices and kind is Kind.CHOICE:
         places = [When(Exact(order, code), then=at) for at, code in enumerate(choices) if code not in (None, "")]
         order = Case(*places)
     elif is_text:

@@ -101,7 +101,7 @@ def _tally(query: ListQuery, name: str) -> dict[str, Any]:
         "label": f"{facet.column.label}{'の年度' if facet.kind is Kind.DATE else ''}別",
         "groups": groups,
         "rest": rest and {"kinds": len(rest), "count": sum(counts[token] for token in rest)},
-        "total": counts.total(),
+        "total": query.result().count() if facet.column.is_multiple else counts.total(),
         "close_url": url(query, [TALLY]),
     }
 

@@ -147,7 +147,8 @@ class ListQuery:
         groups = self._filtered(conditions).order_by().values(facet_value=facet.expression)
         found: Counter[str] = Counter()
         for group in groups.annotate(facet_count=Count("pk", distinct=True)):
-            found[facet.token(group["facet_value"])] += group["facet_count"]
+            for token in facet.tokens(group["facet_value"]):
+                found[token] += group["facet_count"]
         return found
 
     # The columns
@@ -177,6 +178,8 @@ class ListQuery:
 
 
 def _is_one_value(condition: Condition) -> bool:
+    if condition.facet.column.is_multiple:
+        return False
     is_exact = condition.facet.kind in (Kind.CHOICE, Kind.YES_NO, Kind.YEAR) and not condition.words
     return is_exact and len(condition.tokens) + len(condition.blanks) == 1
 

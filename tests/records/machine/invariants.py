@@ -18,6 +18,7 @@ from tests.records.machine.fact_invariants import (
     nothing_comes_into_force_that_differs_without_a_task,
 )
 from tests.records.machine.plan_invariants import (
+    a_custom_field_fares_as_the_column_that_it_mirrors,
     nothing_is_in_force_before_its_activity_without_a_task,
     what_was_called_off_is_in_force_on_no_day_and_owes_nothing,
 )
@@ -270,6 +271,7 @@ INVARIANTS = [
     no_two_versions_overlap,
     nothing_is_in_force_before_its_activity_without_a_task,
     what_was_called_off_is_in_force_on_no_day_and_owes_nothing,
+    a_custom_field_fares_as_the_column_that_it_mirrors,
     *owners.INVARIANTS,
     no_two_records_say_the_same_at_one_time,
     an_activity_or_a_file_has_no_gap_and_ends_by_its_abolition_alone,

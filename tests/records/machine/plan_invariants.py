@@ -3,6 +3,7 @@
 from datetime import date
 
 from tests.records.machine.rows import identity
+from tests.records.machine.ward import MIRRORED
 
 
 def nothing_is_in_force_before_its_activity_without_a_task(ward, rows):
@@ -16,6 +17,12 @@ def nothing_is_in_force_before_its_activity_without_a_task(ward, rows):
         lasts = row.valid_from and row.valid_from != row.valid_to and (row.valid_to or date.max) > rows.today
         if lasts and course and course[0].valid_from > max(row.valid_from, rows.today):
             assert any(one.row == row and one.rule.code.startswith("within") for one in rows.misfits), (row, row.pk)
+
+
+def a_custom_field_fares_as_the_column_that_it_mirrors(ward, rows):
+    for version in (*rows.activities, *rows.files):
+        columns = {name: getattr(version, name) for name in MIRRORED}
+        assert columns | version.custom_values == ward.mirrored(version.REGISTER, columns), (version, version.pk)
 
 
 def past(rows):

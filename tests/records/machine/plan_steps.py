@@ -107,7 +107,7 @@ def change_before(table, revise, edit, abolish):
 
     @step(table, name=f"change_{table}_before", weight=3, undo=by(filings.withdraw, result), **options)
     def call(ward, version):
-        values = {ward.one_of("name", "purpose"): ward.word(OWN_WORDS)}
+        values = ward.mirrored(version.REGISTER, {ward.one_of("name", "purpose"): ward.word(OWN_WORDS)})
         return partial(file_change, version, values=values, on=ward.day(1, 3, 7))
 
 

@@ -43,6 +43,10 @@ def some_activities(ward):
     return ward.random.sample(known, min(len(known), ward.one_of(0, 1, 1, 1, 2)))
 
 
+def new_file(ward):
+    return ward.mirrored("file", FILE | {"name": ward.word("ファイル")})
+
+
 def hand_on_again(row, result):
     return partial(filings.submit, row, to=row.status)
 
@@ -59,7 +63,11 @@ def shared_steps(table, create, submit, send_back, withdraw, register, revise, a
         return {"on": ward.day(), "reason": REASON}
 
     def words(ward, row):
-        return {"values": {"name": ward.word("訂正した名称")}, "lock": row.lock, "reason": REASON}
+        return {
+            "values": ward.mirrored(row.REGISTER, {"name": ward.word("訂正した名称")}),
+            "lock": row.lock,
+            "reason": REASON,
+        }
 
     def perhaps_alone(ward, row):
         return {"reason": REASON, "alone": ward.chance(0.3)}
@@ -129,18 +137,26 @@ def create_activity(ward, beside):
     values = {"name": ward.word("業務"), "number_as_printed": f"1304-{ward.random.randrange(1, 100):02}"}
     values["responsible"] = beside.department.head_title
     return partial(
-        activities.create_activity, department=beside.department, values=ACTIVITY | values, token=ward.token()
+        activities.create_activity,
+        department=beside.department,
+        values=ward.mirrored("activity", ACTIVITY | values),
+        token=ward.token(),
     )
 
 
 @step("activities", weight=2, after=["create_activity"])
 def edit_activity(ward, version):
-    return partial(activities.edit_activity, version, values={"name": ward.word("業務")}, lock=version.lock)
+    return partial(
+        activities.edit_activity,
+        version,
+        values=ward.mirrored("activity", {"name": ward.word("業務")}),
+        lock=version.lock,
+    )
 
 
 @step("activities", asked=department, weight=0.3, undo=by(files.withdraw_personal_file, result))
 def create_personal_file(ward, beside):
-    values = {"values": FILE | {"name": ward.word("ファイル")}, "activities": [beside.activity], "token": ward.token()}
+    values = {"values": new_file(ward), "activities": [beside.activity], "token": ward.token()}
     return partial(files.create_personal_file, department=beside.department, **values)
 
 
@@ -157,7 +173,7 @@ def is_new(rows, version):
 
 @step("activities", action="create_personal_file", when=is_new, asked=department, weight=3, after=["create_activity"])
 def file_together(ward, draft):
-    values = {"values": FILE | {"name": ward.word("ファイル")}, "activities": [draft.activity], "token": ward.token()}
+    values = {"values": new_file(ward), "activities": [draft.activity], "token": ward.token()}
     return partial(files.create_personal_file, department=draft.department, together=True, **values)
 
 

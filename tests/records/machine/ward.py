@@ -17,11 +17,13 @@ from tests.organization.factories import DepartmentFactory, person
 from tests.records.factories import ensure_criteria
 from tests.records.machine.owners import follow_the_organization
 from tests.records.machine.rows import Rows
-from tests.registry.factories import registered_activity
+from tests.registry.custom_fields.factories import custom_field
+from tests.registry.factories import VALUES, registered_activity
 
 # Shortly before a fiscal year ends. The first walks into the Act; the second has a meeting that is still asked.
 BEFORE_THE_ACT, UNDER_THE_ACT = date(2023, 2, 20), date(2026, 3, 2)
 PARTNERS = ["見本印刷株式会社", "見本運送株式会社", "見本協議会"]
+MIRRORED = ("name", "purpose")
 OPENS = time(9)
 TODAY = 0  # as a wish for `Ward.day`
 
@@ -55,13 +57,24 @@ class Ward:
             self.secretary,
         ]
 
+        registers = ("activity", "file")
+        self.custom_names = {
+            (register, name): custom_field(register, f"{name}の写し", is_public=True).name
+            for register in registers
+            for name in MIRRORED
+        }
         since = self.today - timedelta(days=400)
         for number, department in enumerate(self.departments, start=1):
-            values = {"name": f"業務{number}", "number_as_printed": f"1303-0{number}"}
-            activity = registered_activity(department, since, responsible=department.head_title, **values).activity
+            values = self.mirrored(
+                "activity", VALUES | {"name": f"業務{number}", "number_as_printed": f"1303-0{number}"}
+            )
+            values["responsible"] = department.head_title
+            activity = registered_activity(department, since, **values).activity
             if number < 3:
                 names = {"name": f"ファイル{number}", "section_name": department.full_name, "recipients": PARTNERS[2]}
-                file = files.registered_file(department, since, activities=[activity], **names)
+                file = files.registered_file(
+                    department, since, activities=[activity], **self.mirrored("file", files.VALUES | names)
+                )
                 files.counted(file, "2,000人", since)
                 if number == 1 and self.first_day == UNDER_THE_ACT:
                     files.published(file, since)
@@ -72,6 +85,10 @@ class Ward:
         for _ in range(3):
             AppointmentFactory(term=self.term)
         self.look()
+
+    def mirrored(self, register, values):
+        """Add the same words in a custom field, which every later step must then treat as it treats the column."""
+        return values | {self.custom_names[register, name]: values[name] for name in MIRRORED if name in values}
 
     def look(self):
         self.rows = Rows()

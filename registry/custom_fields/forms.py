@@ -1,0 +1,53 @@
+"""Adds the custom fields to the form of an activity or a file."""
+
+from copy import copy
+
+from django import forms
+from django.utils.html import escape
+
+from common import explicit_answers
+from common.forms import WardModelForm
+from history.conflicts import Difference
+from registry.custom_fields import values
+from registry.models import CustomField, FiledVersion
+from web.forms import area
+
+
+def add_custom_fields(form: WardModelForm) -> None:
+    """A POST that does not know a field gets no such field, so its value stays."""
+    version = form.instance
+    for field in values.fields_of(version):
+        if not form.is_bound or field.name in form.data or explicit_answers.was_asked(form, field.name):
+            form.fields[field.name] = _form_field(field, version)
+            form.initial[field.name] = field.value_in(version.custom_values)
+    form.needed |= {field.name for field in values.required_fields(version)}
+
+
+def _form_field(field: CustomField, version: FiledVersion) -> forms.Field:
+    chosen = field.codes_in(version.custom_values)
+    offered = [option for option in field.options if not option["is_retired"] or option["code"] in chosen]
+    choices = [(option["code"], option["label"]) for option in offered]
+    form_field: forms.Field
+    if field.kind == CustomField.Kind.TEXT:
+        form_field = forms.CharField(widget=area(2))
+    elif field.kind == CustomField.Kind.SINGLE:
+        form_field = forms.ChoiceField(choices=[("", "未記入"), *choices], widget=forms.RadioSelect)
+    else:
+        form_field = forms.MultipleChoiceField(choices=choices, widget=forms.CheckboxSelectMultiple)
+    form_field.label = field.label
+    form_field.required = False
+    form_field.help_text = escape(field.hint)  # Django takes a help text for HTML
+    if field.is_public:
+        form_field.help_text += "（公表する項目です）"
+    return explicit_answers.ask(form_field, required=False)
+
+
+def custom_names(form: forms.BaseForm) -> list[str]:
+    return [name for name in form.fields if values.is_custom(name)]
+
+
+def custom_conflicts(form: forms.BaseForm, current: FiledVersion) -> list[Difference]:
+    """Return where a form that came too late differs from the stored version."""
+    typed = copy(current)
+    values.fill(typed, form.cleaned_data)
+    return values.differences(current, typed)

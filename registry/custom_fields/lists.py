@@ -1,0 +1,80 @@
+"""The custom fields as columns of a list, and in the Django admin."""
+
+from collections.abc import Sequence
+from functools import partial
+from operator import attrgetter
+
+from django.db.models import Model, Q, QuerySet, TextField
+from django.db.models.fields.json import KT
+from django.db.models.functions import Cast
+from django.db.models.lookups import Contains, IContains, In
+from django.http import HttpRequest
+
+from organization.admin_base import text_cell
+from registry.custom_fields.values import fields_of
+from registry.models import CustomField, FiledVersion
+from registry.models.custom_fields import defined_fields
+from web.columns import Column, Kind
+from web.list_admin import ListAdmin
+
+GROUP = "独自項目"
+
+
+def with_custom_columns(columns: Sequence[Column], register: str, path: str = "custom_values") -> list[Column]:
+    """`path` leads from a row of the list to its values, so the cells cost no query."""
+    taken = {column.name for column in columns}
+    found = list(columns)
+    for field in defined_fields(register):
+        label = field.label
+        if label in taken:
+            label += f"（{GROUP}）"
+        column = Column(
+            label,
+            partial(_text, field, path),
+            expression=_stored_text(field),
+            kind=Kind.CHOICE if field.options else Kind.TEXT,
+            choices=field.option_labels,
+            is_multiple=field.kind == CustomField.Kind.MULTIPLE,
+            is_extra=True,
+            group=GROUP,
+        )
+        found.append(column)
+    return found
+
+
+def _text(field: CustomField, path: str, row: object) -> str:
+    return field.text_in(attrgetter(path)(row))
+
+
+def _stored_text(field: CustomField) -> Cast:
+    """Without the cast, a lookup would read its own argument as JSON."""
+    return Cast(KT(f"custom_values__{field.name}"), TextField())
+
+
+class CustomFieldsAdmin(ListAdmin):
+    """The admin of a register's versions shows and searches their custom values."""
+
+    def get_fieldsets(self, request: HttpRequest, obj: Model | None = None) -> list:
+        fieldsets = super().get_fieldsets(request, obj)
+        if isinstance(obj, FiledVersion) and (fields := fields_of(obj)):
+            cells = [text_cell(field.label, partial(_text, field, "custom_values"), None) for field in fields]
+            fieldsets.insert(-1, (GROUP, {"fields": cells}))
+        return fieldsets
+
+    def get_search_results(self, request: HttpRequest, queryset: QuerySet, search_term: str) -> tuple[QuerySet, bool]:
+        found, has_duplicates = super().get_search_results(request, queryset, search_term)
+        if words := search_term.strip():
+            for field in defined_fields(self.model.REGISTER):
+                found |= queryset.filter(_containing(field, words))
+        return found, has_duplicates
+
+
+def _containing(field: CustomField, words: str) -> Q:
+    stored = _stored_text(field)
+    if field.kind == CustomField.Kind.TEXT:
+        return Q(IContains(stored, words))
+    codes = [code for code, label in field.option_labels.items() if words in label]
+    condition = Q(In(stored, codes))
+    for code in codes:
+        condition |= Q(Contains(stored, f'"{code}"'))
+    return condition

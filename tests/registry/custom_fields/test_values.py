@@ -1,0 +1,257 @@
+"""A custom field takes each step of an activity and of a file as any other field does."""
+
+import csv
+from datetime import timedelta
+from types import SimpleNamespace
+
+import pytest
+from django.core.exceptions import ValidationError
+from django.db import connection
+from django.test.utils import CaptureQueriesContext
+from django.urls import reverse
+from django.utils import timezone
+from lxml import html
+
+from common import choosing
+from common.limits import MAX_TEXT
+from file_register import services as file_services
+from history.writing import SYSTEM
+from organization.models import Role
+from registry import corrections, services
+from registry.coming import merge_notes
+from registry.procedure import filings
+from registry.procedure.steps import Incomplete
+from tests.ending import end_transaction
+from tests.file_register import factories as files
+from tests.organization.factories import person
+from tests.papers.declarations import sheet_html
+from tests.public.factories import public_policy
+from tests.registry import factories as activities
+from tests.registry.custom_fields.factories import browser, custom_field, edit_field, send, served, three_fields
+
+ACTIVITY = SimpleNamespace(
+    register="activity", route="activity", sheet="activity", public="activities", form_data=activities.form_data,
+    draft=activities.activity_draft, registered=activities.registered_activity, correct=corrections.correct_activity,
+    revise=services.revise_activity, edit=services.edit_activity,
+)  # fmt: skip
+FILE = SimpleNamespace(
+    register="file", route="personal_file", sheet="file-entry", public="files", form_data=files.form_data,
+    draft=files.file_draft, registered=files.registered_file, correct=file_services.correct_personal_file,
+    revise=file_services.revise_personal_file, edit=file_services.edit_personal_file,
+)  # fmt: skip
+
+pytestmark = [pytest.mark.django_db, pytest.mark.parametrize("kind", [ACTIVITY, FILE], ids=["activity", "file"])]
+
+
+def url(verb, kind, version, *args):
+    return reverse(f"{verb}_{kind.route}", args=[version.pk, *args])
+
+
+def stored(version):
+    version.refresh_from_db()
+    return version.custom_values
+
+
+def publish(kind, version):
+    if kind is FILE:
+        files.published(files.counted(version, "2,000人"))
+    else:
+        public_policy()
+    return reverse("public_entry", args=[kind.public, getattr(version, kind.register).token])
+
+
+def test_the_interview_asks_a_new_filing_for_a_required_field(kind, office):
+    older = kind.registered()
+    field = custom_field(kind.register, "区長の決定", "single", ["5年"], is_required=True, hint="区の規程による")
+    draft = kind.draft()
+    page = url("answer", kind, draft, "custom")
+
+    with pytest.raises(Incomplete, match="区長の決定"):
+        filings.submit(draft, actor=SYSTEM)
+    assert page in office.get(url("submit", kind, draft)).text
+    refused = send(office, page)
+    assert "区長の決定を選択してください" in refused.text
+    assert "区の規程による" in refused.text
+    assert send(office, page, **{field.name: "c1"})["Location"] == url("submit", kind, draft)
+    assert stored(filings.submit(draft, actor=SYSTEM)) == {field.name: "c1"}
+    change = kind.revise(older, reason="変更", actor=person(Role.OFFICE))
+    assert filings.submit(change, actor=SYSTEM).status == "submitted"
+
+
+def test_only_a_post_that_knows_a_field_empties_it(kind, office):
+    text, single, multiple = three_fields(kind.register)
+    values = {text.name: "見本条例", single.name: "c1", multiple.name: ["c1", "c3"]}
+    draft = kind.draft(**values)
+    editor = url("edit", kind, draft)
+    late = served(office.get(editor))
+
+    assert office.post(editor, kind.form_data(lock=draft.lock, name="別の名称")).status_code == 303
+    assert stored(draft) == values
+    assert send(office, editor, **{single.name: "", multiple.name: []}).status_code == 303
+    assert stored(draft) == {text.name: "見本条例"}
+    conflicts = office.post(editor, late).context["differences"]
+    assert ("廃棄方法", "裁断、焼却") in [(line.label, line.after) for line in conflicts]
+    with pytest.raises(ValidationError, match="選択肢の中から"):
+        kind.draft(**{single.name: "c9"})
+
+
+@pytest.mark.both_engines
+def test_changes_and_corrections_merge_field_by_field(kind, office):
+    text, single, multiple = three_fields(kind.register)
+    first = kind.registered(**{text.name: "誤記条例", single.name: "c1", multiple.name: ["c1"]})
+    officer = person(Role.OFFICE)
+    soon, later = (timezone.localdate() + timedelta(days=days) for days in (10, 40))
+
+    def submit(day, values):
+        draft = kind.revise(first, reason="変更", starts_on=day, actor=officer)
+        return filings.submit(kind.edit(draft, values=values, lock=draft.lock, actor=officer), actor=SYSTEM)
+
+    filings.register(submit(later, {single.name: "c2"}), on=later, actor=SYSTEM)
+    change = submit(soon, {multiple.name: []})
+    (difference,) = filings.summaries([change])[0]["differences"]
+    assert (difference.label, difference.before, difference.after) == ("廃棄方法", "裁断", "")
+    assert "「廃棄方法」は、その日以後も" in next(merge_notes([change]))[1]
+    filings.register(change, on=soon, actor=SYSTEM)
+    assert send(office, url("correct", kind, first), reason="誤記", **{text.name: "見本条例"}).status_code == 303
+
+    assert [version.custom_values for version in filings.register_of(first).line(first)] == [
+        {text.name: "見本条例", single.name: "c1", multiple.name: ["c1"]},
+        {text.name: "見本条例", single.name: "c1"},
+        {text.name: "見本条例", single.name: "c2"},
+    ]
+    then = html.fromstring(office.get(filings.page_of(first), {"as_of": later}).text)
+    assert then.xpath("normalize-space(//dt[.='保存期間']/following-sibling::dd)") == "10年"
+    story = office.get(reverse(f"{kind.route}_history", args=[getattr(first, kind.register).pk])).context["story"]
+    written = {(line.label, line.before, line.after) for write in story.writes for line in write.changes}
+    assert {("保存期間", "5年", "10年"), ("根拠法令", "誤記条例", "見本条例")} <= written
+
+
+def test_a_value_that_changed_under_the_reviewer_is_named(kind, office):
+    field = custom_field(kind.register)
+    version = filings.submit(kind.draft(**{field.name: "見た条例"}), actor=SYSTEM)
+    end_transaction()
+    seen = served(office.get(url("register", kind, version)))
+    version.store_as(SYSTEM, action="load_demo", custom_values={field.name: "別の条例"})
+    end_transaction()
+
+    response = office.post(url("register", kind, version), seen)
+
+    assert response.status_code == 409
+    assert "見た条例" in response.text
+
+
+@pytest.mark.both_engines
+def test_renaming_and_retiring_lose_no_value_and_change_no_registered_sheet(kind, office):
+    text, single, _ = three_fields(kind.register)
+    values = {text.name: "見本条例", single.name: "c1"}
+    version = kind.registered(**values)
+    sheet = sheet_html(kind.sheet, version)
+
+    edit_field(
+        office, single, label="保存年限", option_c1="五年", retired_options="c1", new_options="長期", kind="text"
+    )
+    edit_field(office, text, is_retired="on")
+    added = custom_field(kind.register, "保管場所")
+
+    assert "保存期間" in sheet
+    assert sheet_html(kind.sheet, version) == sheet
+    fresh = office.get(url("edit", kind, kind.draft())).context["form"].fields
+    assert text.name not in fresh
+    assert [label for _, label in fresh[single.name].choices] == ["未記入", "10年", "長期"]
+    assert office.get(reverse("search"), {"q": "五年"}).context["found"].total == 1
+    send(office, url("correct", kind, version), reason="記入漏れ", **{added.name: "書庫"})
+    assert stored(version) == values | {added.name: "書庫"}
+    assert all(words in sheet_html(kind.sheet, version) for words in ("保存年限", "五年", "見本条例", "書庫"))
+
+
+def test_making_a_field_public_says_how_many_values_go_out(kind, office, client):
+    field = custom_field(kind.register)
+    page = publish(kind, kind.registered(**{field.name: "見本条例"}))
+    kind.draft(**{field.name: "下書きの条例"})
+    kind.registered()
+
+    asked = edit_field(office, field, is_public="on")
+    assert "値1件が公表されます" in asked.context["form"].errors["is_public"][0]
+    assert "見本条例" not in client.get(page).text
+    assert office.post(asked.request["PATH_INFO"], served(asked)).status_code == 303
+
+    assert "見本条例" in client.get(page).text
+    assert client.get(reverse("public_search"), {"q": "見本条例"}).context["page"].total == 1
+    schema = client.get(reverse("public_schema", args=[kind.public])).json()
+    assert schema["properties"]["entries"]["items"]["properties"][field.name]["title"] == "根拠法令"
+    edit_field(office, field, is_public=[])
+    assert client.get(reverse("public_search"), {"q": "見本条例"}).context["page"].total == 0
+
+
+@pytest.mark.both_engines
+def test_lists_and_the_admin_find_each_kind_of_value(kind, office):
+    text, single, multiple = three_fields(kind.register)
+    first = kind.registered(**{text.name: "見本条例", single.name: "c2", multiple.name: ["c2", "c3"]})
+    second = kind.registered(**{text.name: "10", single.name: "c1", multiple.name: ["c1", "c2"]})
+    empty = kind.registered()
+    admin = browser(person(Role.OFFICE))
+    table = f"admin:{first._meta.app_label}_{first._meta.model_name}"
+
+    def query(parameters):
+        return office.get(f"{reverse(f'{kind.route}_list')}?{parameters}").context["view"].query
+
+    for parameters, expected in {
+        "f.根拠法令.has=条例": [first],
+        "f.根拠法令=10": [second],
+        "f.保存期間=c1": [second],
+        "f.保存期間.empty=1": [empty],
+        "f.廃棄方法=c3": [first],
+        "f.廃棄方法=c2&sort=廃棄方法": [second, first],
+        "sort=保存期間&pick=1": [second, first, empty],
+        "q=焼却": [first],
+    }.items():
+        assert list(query(parameters).result()) == expected, parameters
+    assert query("tally=廃棄方法").counts("廃棄方法") == {"c1": 1, "c2": 2, "c3": 1, "": 1}
+    for words in ("見本条例", "焼却", "10年"):
+        assert list(admin.get(reverse(f"{table}_changelist"), {"q": words}).context["cl"].queryset) == [first]
+    assert "溶解、焼却" in admin.get(reverse(f"{table}_change", args=[first.pk])).text
+
+
+def test_ten_fields_cost_a_list_one_query(kind, office):
+    versions = [kind.registered() for _ in range(3)]
+    labels = [f"項目{letter}" for letter in "ABCDEFGHIJ"]
+
+    def read():
+        with CaptureQueriesContext(connection) as queries:
+            page = office.get(reverse(f"{kind.route}_list"), {choosing.NAME: labels}).text
+        return page, len(queries)
+
+    read()
+    page, without = read()
+    assert "独自項目" not in page
+    values = {custom_field(kind.register, label).name: "見本の値" for label in labels}
+    for version in versions:
+        version.store_as(SYSTEM, action="load_demo", custom_values=values)
+    page, with_ten = read()
+    assert page.count("見本の値") == 30
+    assert with_ten <= without + 1
+
+
+def test_labels_hints_choices_and_values_stay_text(kind, office):
+    words = '=1+1<x-y a="b">100%{0}{{ a }}'
+    text = custom_field(kind.register, f"{words}甲", hint=words, is_public=True)
+    multiple = custom_field(kind.register, f"{words}乙", "multiple", [words], is_public=True)
+    values = {text.name: words, multiple.name: ["c1"]}
+    version = kind.registered(**values)
+    draft = kind.draft(**values)
+    listed = reverse(f"{kind.route}_list")
+    pages = [
+        publish(kind, version), filings.page_of(version), url("revise", kind, version), url("edit", kind, draft),
+        url("answer", kind, draft, "custom"), url("submit", kind, draft), f"{listed}?pick=1",
+        f"{reverse('search')}?q=100", reverse("master_rows", args=["custom-fields"]),
+        reverse("edit_master", args=["custom-fields", multiple.pk]),
+    ]  # fmt: skip
+    refused = send(office, url("edit", kind, draft), **{text.name: "長" * (MAX_TEXT + 1), multiple.name: "c9"})
+
+    assert refused.status_code == 422
+    for markup in [sheet_html(kind.sheet, version), refused.text, *(office.get(page).text for page in pages)]:
+        assert "<x-y" not in markup
+        assert words in html.fromstring(markup).text_content()
+    for table in (f"{listed}?export=csv&items=all", reverse("public_register_csv", args=[kind.public])):
+        rows = csv.reader(office.get(table).getvalue().decode("utf-8-sig").splitlines())
+        assert [cell[0] for row in rows for cell in row if words in cell] == ["'"] * 4

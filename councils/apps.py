@@ -19,6 +19,8 @@ class CouncilsConfig(AppConfig):
         from councils.amendments.sheets import register_amendment
         from councils.demo.demo import load_council
         from councils.keeping import register_purposes
+        from councils.letters.paper_kind import CouncilLetters
+        from councils.letters.sheets import register_letters
         from councils.meetings import search_meetings
         from councils.meetings.paper_kinds import Convocations, PublishedMinutes
         from councils.meetings.schedule import planned_meetings
@@ -44,7 +46,8 @@ class CouncilsConfig(AppConfig):
         register_agenda()
         register_amendment()
         register_convocation()
-        kinds.register(Convocations(), PublishedMinutes())
+        kinds.register(Convocations(), PublishedMinutes(), CouncilLetters())
+        register_letters()
         register_meeting_paper()
         register_minutes()
         register_packet()

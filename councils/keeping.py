@@ -1,5 +1,9 @@
 """審議会のファイル: for what files are kept, and who may read them."""
 
+from django.db.models import Q
+
+from councils.models import CouncilLetter, LetterKind
+from dispatches.models import Dispatch
 from files import purposes
 from files.kinds import MEGABYTE, TEXTS, FileType
 from files.models import StoredFile
@@ -10,6 +14,10 @@ from organization.models import User
 MINUTES = "council-minutes"
 CONVOCATION = "council-convocation"
 PAPERS = "council-papers"
+LETTERS = "council-letters"
+OPINIONS = "council-opinions"
+# An attached 諮問書 becomes a meeting's paper, so one decision at the gate holds for both.
+UPLOADS: dict[str, str] = {LetterKind.CONSULTATION: PAPERS, LetterKind.OPINION: OPINIONS}
 LIMIT = 5 * MEGABYTE
 MOST = 200 * MEGABYTE
 
@@ -24,6 +32,19 @@ def register_purposes() -> None:
     pdfs = frozenset({FileType.PDF})
     purposes.register(purposes.Purpose(CONVOCATION, "開催通知", pdfs, LIMIT, _may_read_meetings, reach=Reach.GENERATED))
     purposes.register(purposes.Purpose(PAPERS, "会議資料", pdfs, MOST, _may_read_meetings, reach=Reach.OUTGOING))
+    purposes.register(purposes.Purpose(LETTERS, "諮問書・答申書", pdfs, MOST, _may_read_letter, reach=Reach.GENERATED))
+    purposes.register(
+        purposes.Purpose(OPINIONS, "別に作成した答申書", pdfs, MOST, _may_read_letter, reach=Reach.OUTGOING)
+    )
+
+
+def _may_read_letter(user: User, stored: StoredFile) -> bool:
+    """A letter's approver reads its PDF too, while it is a draft."""
+    letters = CouncilLetter.objects.filter(Q(file=stored) | Q(upload=stored))
+    if rules.permitted(letters, user, "view_councilletter").exists():
+        return True
+    dispatches = Dispatch.objects.filter(kind=CouncilLetter.PAPER_KIND, row__in=letters.values("pk"))
+    return rules.permitted(dispatches, user, "approve_dispatch").exists()
 
 
 def _may_read_meetings(user: User, stored: StoredFile) -> bool:

@@ -4,7 +4,16 @@ from councils.models import Meeting, MeetingStatus
 from organization.modules import Module, register
 from organization.permissions import PARTS
 
-_SHEETS = ("agenda", "amendment", "convocation", "meeting-paper", "minutes", "packet")
+_SHEETS = (
+    "agenda",
+    "amendment",
+    "convocation",
+    "council-consultation",
+    "council-opinion",
+    "meeting-paper",
+    "minutes",
+    "packet",
+)
 _NAMES = {"councils", "next_meeting", "secretariat_day", *_SHEETS}
 _OPEN = [MeetingStatus.PREPARING, MeetingStatus.CONVENED, MeetingStatus.OPEN]
 

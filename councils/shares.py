@@ -5,13 +5,14 @@ from datetime import date
 
 from django.db.models import QuerySet
 
-from councils.models import FollowUp, FollowUpStatus
+from councils.models import CouncilLetter, FollowUp, FollowUpStatus
 from organization import reassignment
 from organization.reassignment import Share, Way
 
 
 def register_shares() -> None:
     """Called when the application starts."""
+    reassignment.exempt(CouncilLetter, "organ", "諮問した実施機関の記録であり、下書きは編集で選択し直す")
     reassignment.register(
         FollowUp,
         Share(

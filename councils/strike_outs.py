@@ -60,11 +60,21 @@ AMENDMENT = StrikeOut(
     detached=[Relation(models.AgendaItem, "amendment", _REMOVED)],
     refusal=_refusal_of_amendment,
 )
+
+
+def _dispatches_of_dropped_letters(pk: int) -> list[Model]:
+    letters = models.CouncilLetter.objects.filter(consultation=pk, status=Status.DROPPED)
+    return list(Dispatch.objects.filter(kind=models.CouncilLetter.PAPER_KIND, row__in=letters.values("pk")))
+
+
 CONSULTATION = StrikeOut(
     "strike_out_consultation",
     models.Consultation,
     "結果が誤りであれば、先に会議の進行の「訂正」で取り消してください。",
     detached=[Relation(models.AgendaItem, "consultation", ~_HAS_OUTCOME)],
+    ways_out={models.CouncilLetter: "下書きは、先に取りやめてください。発出した後は、諮問番号の訂正で改めます。"},
+    parts=[Relation(models.CouncilLetter, "consultation", Q(status=Status.DROPPED))],
+    loose=_dispatches_of_dropped_letters,
 )
 
 

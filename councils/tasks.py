@@ -14,6 +14,8 @@ from common.wareki import format_date
 from councils.agenda import matters
 from councils.agenda.candidates import candidates
 from councils.agenda.services.carry_overs import unfinished, waiting_items
+from councils.letters import queries as letters
+from councils.letters.obstacles import OUTDATED as LETTER_OUTDATED
 from councils.meetings.discrepancies import discrepancies
 from councils.minutes.changes import outdated_headings
 from councils.minutes.services.minutes import PAPER_KIND
@@ -23,6 +25,7 @@ from councils.models import (
     Attendance,
     BlockKind,
     BodyKind,
+    CouncilLetter,
     Distribution,
     FollowUp,
     FollowUpStatus,
@@ -175,12 +178,100 @@ class PapersToReport(Secretariats):
 
     def read(self, rows: QuerySet) -> list[matters.Matter]:
         last = Meeting.objects.held().filter(body__kind=BodyKind.COUNCIL).aggregate(day=Max("held_on"))["day"]
-        papers = (one for one in matters.waiting(self.day) if one.is_paper)
-        return [one for one in papers if one.row.was_listed or one.row.issued_on >= (last or date.min)]
+        return [matter for matter in matters.waiting(self.day) if matter.is_task(last or date.min)]
 
     def task(self, row: matters.Matter) -> Task:
         url = reverse("bring_matter", query={"matter": row.key})
-        return Task(str(row), url, state=("waiting", "未報告"), since=row.row.issued_on)
+        return Task(str(row), url, state=("waiting", "未報告"), since=row.since)
+
+
+@register
+class OpinionsToDraft(Secretariats):
+    code = "opinions_to_draft"
+    title = "未作成の答申書"
+    order = 52
+    verb = "答申書を作成する"
+    button = "作成"
+    actions = ("draft_opinion",)
+    counted_in = "meeting_list"
+    assumed_days = 14
+    related = ["item__consultation", "item__meeting"]
+
+    def probe(self) -> QuerySet:
+        return Outcome.objects.filter(expects_opinion=True)
+
+    def rows(self) -> QuerySet:
+        return letters.owed_opinions()
+
+    def task(self, row: Outcome) -> Task:
+        return Task(
+            f"{row.item.consultation}の答申書",
+            row.item.meeting.get_absolute_url(),
+            detail=row.item.title,
+            state=("waiting", "未作成"),
+            since=row.decided_on,
+            step_url=reverse("draft_opinion", args=[row.item_id]),
+        )
+
+
+class CouncilLetters(Secretariats):
+    order = 52
+    counted_in = "meeting_list"
+    assumed_days = 7
+    detail = "{row.title}"
+
+    def probe(self) -> QuerySet:
+        return CouncilLetter.objects.all()
+
+
+@register
+class LetterDrafts(CouncilLetters):
+    """From the 決裁依頼 on, a draft is the task of its dispatch."""
+
+    code = "council_letter_drafts"
+    title = "諮問書・答申書の下書き"
+    button = "確認"
+    actions = ("issue_council_letter",)
+    announces_arrival = False
+
+    def rows(self) -> QuerySet:
+        drafts = Dispatch.objects.filter(kind=CouncilLetter.PAPER_KIND, status=DispatchStatus.DRAFT)
+        return CouncilLetter.objects.filter(pk__in=drafts.filter(approval="", digest="").values("row"))
+
+    def task(self, row: CouncilLetter) -> Task:
+        if row.is_opinion and row.confirmed_on is None:
+            return self.line(row, verb="答申書の会長の確認を受ける")
+        return self.line(row, verb=f"{row.get_kind_display()}を発出する")
+
+
+@register
+class LettersToCorrect(CouncilLetters):
+    code = "council_letters_to_correct"
+    title = "会議の記録と異なる諮問書・答申書"
+    verb = "発出した書類を訂正する"
+    button = "確認"
+    actions = ("draft_opinion",)
+    detail = LETTER_OUTDATED
+
+    def rows(self) -> QuerySet:
+        drafts = CouncilLetter.objects.filter(status=DispatchStatus.DRAFT)
+        return letters.outdated().filter(
+            ~Exists(drafts.filter(consultation=OuterRef("consultation"), kind=OuterRef("kind")))
+        )
+
+
+@register
+class OpinionsToPublish(CouncilLetters):
+    code = "opinions_to_publish"
+    title = "未公開の答申書"
+    verb = "答申書を公開する"
+    button = "公開"
+    form = "publish_opinion"
+    actions = ("publish_opinion",)
+    can_return = True  # it arrives with its issue, not with its draft
+
+    def rows(self) -> QuerySet:
+        return letters.publishable().filter(publication=None)
 
 
 @register

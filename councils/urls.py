@@ -6,6 +6,7 @@ from councils import strike_outs
 from councils.agenda.views import agenda, meeting_choice, precedents
 from councils.amendments import views as amendments
 from councils.follow_ups import views as follow_ups
+from councils.letters import views as letters
 from councils.meetings.views import attendance, meetings, running, undos
 from councils.members.views import bodies, members
 from councils.minutes.views import importing, minutes, minutes_corrections, minutes_editor
@@ -47,6 +48,24 @@ urlpatterns = [
             agenda.StrikeOutConsultationView.as_view(),
             name="strike_out_consultation",
         ),
+        path(
+            "agenda-items/<int:pk>/consultation-letter/",
+            letters.DraftConsultationLetterView.as_view(),
+            name="draft_consultation_letter",
+        ),
+        path("agenda-items/<int:pk>/opinion/", letters.DraftOpinionView.as_view(), name="draft_opinion"),
+        path("letters/<int:pk>/", letters.view_councilletter, name="view_councilletter"),
+        path("letters/<int:pk>/letter.pdf", letters.print_council_letter, name="print_council_letter"),
+        path("letters/<int:pk>/letter.docx", letters.export_council_letter, name="export_council_letter"),
+        path("letters/<int:pk>/edit/", letters.EditLetterView.as_view(), name="edit_council_letter"),
+        path("letters/<int:pk>/confirm/", letters.ConfirmOpinionView.as_view(), name="confirm_opinion"),
+        path(
+            "letters/<int:pk>/confirm/undo/", letters.UndoConfirmationView.as_view(), name="undo_opinion_confirmation"
+        ),
+        path("letters/<int:pk>/issue/", letters.IssueLetterView.as_view(), name="issue_council_letter"),
+        path("letters/<int:pk>/drop/", letters.DropLetterView.as_view(), name="drop_council_letter"),
+        path("letters/<int:pk>/publish/", letters.PublishOpinionView.as_view(), name="publish_opinion"),
+        path("letters/<int:pk>/withhold/", letters.WithholdOpinionView.as_view(), name="withhold_opinion"),
         path("meetings/<int:pk>/replies/", attendance.RecordRepliesView.as_view(), name="record_replies"),
         path("meetings/<int:pk>/agenda/refresh/", agenda.RefreshAgendaView.as_view(), name="refresh_agenda"),
         path("meetings/<int:pk>/agenda/carried/", agenda.AddCarriedItemsView.as_view(), name="add_carried_items"),

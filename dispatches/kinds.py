@@ -190,6 +190,9 @@ class PaperKind:
     def follow_sending(self, row: Any, dispatch: "Dispatch", before: date | None, on: date, actor: Actor) -> None:
         """Bring its case in line with `dispatch.counts_from`, which was `before`; raise where it cannot be."""
 
+    def follow_cancellation(self, dispatch: "Dispatch", on: date, actor: Actor) -> None:
+        """Bring its case in line with its cancellation, whether it was sent or not."""
+
     def sending_note(self, row: Any, dispatch: "Dispatch") -> str:
         """Return what else recording its sending does, in sentences."""
         return ""

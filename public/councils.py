@@ -9,6 +9,7 @@ from django.shortcuts import get_object_or_404
 from django.urls import reverse
 from django.utils import timezone
 
+from councils.letters.queries import published as published_opinions
 from councils.minutes import editions
 from councils.minutes import sheets as sheet
 from councils.models import CorrectionStatus, Minutes, MinutesCorrection
@@ -27,7 +28,12 @@ def published_minutes() -> QuerySet[Minutes]:
 def minutes_list(request: HttpRequest) -> HttpResponse:
     """会議要録の一覧, newest meeting first."""
     page = listed(request, published_minutes())
-    context = {"current": "minutes", "page": page, "rows": editions.as_published(page.rows)}
+    context = {
+        "current": "minutes",
+        "page": page,
+        "rows": editions.as_published(page.rows),
+        "opinions": published_opinions(),
+    }
     return show(request, "minutes_list", today(), context)
 
 
@@ -39,6 +45,9 @@ def minutes(request: HttpRequest, key: UUID) -> HttpResponse:
     context = {
         "current": "minutes",
         "minutes": found,
+        "opinions": published_opinions().filter(
+            consultation__in=found.meeting.items.filter(is_removed=False).values("consultation")
+        ),
         "attendees": [sheet.unbroken(values[name]) for name in ("members", "ward_side")],
         "said": values["said"],
         "begun": {one["begins"] for one in values["said"]},

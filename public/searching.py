@@ -7,11 +7,13 @@ from dataclasses import dataclass
 
 from django.urls import reverse
 
+from common.wareki import format_date
+from councils.letters.queries import published as published_opinions
 from councils.minutes.editions import as_published
 from councils.minutes.search_minutes import KIND as MINUTES
 from councils.minutes.search_minutes import public_texts
 from councils.models import Minutes
-from public import synonyms
+from public import opinions, synonyms
 from public.councils import published_minutes
 from public.entries import Entry
 from public.models import SynonymList
@@ -88,6 +90,8 @@ def find(text: str, setting: Setting, within: Register | None = None) -> Results
         hits += sorted(_entries(register, list(places), readings, setting), key=lambda hit: places[hit.identity])
     said = _minutes([pk for kind, pk in order if kind == MINUTES], readings)
     hits += sorted(said, key=lambda hit: order[MINUTES, hit.identity])
+    if within is None:
+        hits += _opinions(readings)
     known = {hit.url for hit in hits}
     return Results(hits + ([] if within else [hit for hit in _by_name(text) if hit.url not in known]), is_capped)
 
@@ -158,6 +162,29 @@ def _of_minutes(minutes: Minutes, lines: list[tuple[str, str]], query: Query, of
         identity=minutes.pk,
         synonyms=official,
     )
+
+
+def _opinions(readings: list[Reading]) -> Iterator[Hit]:
+    """A council gives few opinions, so they are read without an index."""
+    readings = [(query, official) for query, official in readings if query.phrases]
+    if not readings:
+        return
+    for opinion in published_opinions():
+        title = opinions.title_of(opinion)
+        texts = opinions.texts_of(opinion)
+        if reading := _reading_in([title, *texts.values()], readings):
+            query, official = reading
+            yield Hit(
+                name=title,
+                url=opinions.url_of(opinion),
+                title=marking.marked(title, query),
+                where=format_date(opinion.paper_day),
+                passages=marking.passages_of([Told(label, text) for label, text in texts.items()], query, title),
+                kind="opinions",
+                kind_label=opinions.LABEL,
+                identity=opinion.pk,
+                synonyms=official,
+            )
 
 
 def _reading_in(texts: Iterable[str], readings: list[Reading]) -> Reading | None:

@@ -7,6 +7,7 @@ from django.db.models import Exists
 
 from assessments.models import Assessment
 from common import municipality
+from councils.letters.queries import published as published_opinions
 from councils.minutes import editions
 from disclosures.letters.defaults import counter_hours
 from file_register.models import FilePolicy
@@ -58,7 +59,7 @@ class Setting:
     @property
     def has_minutes(self) -> bool:
         """What was published stays within reach after the meetings are switched off."""
-        return modules.is_on("meeting_list") or editions.online().exists()
+        return modules.is_on("meeting_list") or editions.online().exists() or published_opinions().exists()
 
 
 def request_hours(day: date) -> str:

@@ -3,7 +3,7 @@
 from django.urls import path, register_converter
 from django.urls.converters import StringConverter
 
-from public import annual, assessments, councils, pictures, request_guide, views, yearly
+from public import annual, assessments, councils, opinions, pictures, request_guide, views, yearly
 from public.registers import KINDS, REGISTERS
 
 
@@ -32,6 +32,8 @@ urlpatterns = [
     path("council/", councils.minutes_list, name="public_minutes_list"),
     path("council/<uuid:key>/", councils.minutes, name="public_minutes"),
     path("council/<uuid:key>.pdf", councils.minutes_pdf, name="public_minutes_pdf"),
+    path("council/opinions/<uuid:key>/", opinions.page, name="public_opinion"),
+    path("council/opinions/<uuid:key>.pdf", opinions.pdf, name="public_opinion_pdf"),
     path("incident-tables/<int:year>/", yearly.incident_year, name="public_incident_year"),
     path("incident-tables/<int:year>.pdf", yearly.incident_year_pdf, name="public_incident_year_pdf"),
     path("incident-tables/<int:year>.csv", yearly.incident_year_csv, name="public_incident_year_csv"),

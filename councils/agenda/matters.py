@@ -39,6 +39,7 @@ class Matter:
     page: ClassVar[str]  # a route of its module
     subject, block = Subject.FREE, BlockKind.REPORT
     is_paper = True  # else its own state says whether it still waits
+    is_paper_ready = True
     text = ""  # of its 資料, where it has no PDF
 
     row: Any
@@ -53,6 +54,28 @@ class Matter:
     def rows(cls, day: date) -> QuerySet:
         """Those that a meeting can take, on an agenda or not."""
         raise NotImplementedError
+
+    @classmethod
+    def offered(cls, day: date, *, also_listed: bool) -> list["Matter"]:
+        """Return those that are on no agenda yet, or were put off."""
+        items = _ON_AGENDA.filter(matter_kind=cls.code, matter_row=OuterRef("pk"))
+        is_over = Q(outcome__is_undone=False)
+        if cls.is_paper:
+            is_over &= Q(outcome__result=Result.CONTINUED)
+        rows = cls.rows(day)
+        if not also_listed:
+            rows = rows.filter(~Exists(items.exclude(is_over)))
+        return [cls(row) for row in rows.annotate(was_listed=Exists(items)).order_by("pk")]
+
+    @property
+    def since(self) -> date:
+        """Return the day since which a paper can be reported."""
+        issued_on: date = self.row.issued_on
+        return issued_on
+
+    def is_task(self, last_met_on: date) -> bool:
+        """Say whether the secretariat is asked to put it on an agenda."""
+        return self.is_paper and (self.row.was_listed or self.since >= last_met_on)
 
     def item(self) -> dict[str, Any]:
         """The values of its 議題."""
@@ -211,10 +234,7 @@ def waiting(day: date, *, also_listed: bool = False) -> list[Matter]:
     """What is on no agenda yet, or was put off; one query for each kind."""
     found: list[Matter] = []
     for kind in (one for one in _kinds().values() if modules.is_on(one.page)):
-        its = _ON_AGENDA.filter(matter_kind=kind.code, matter_row=OuterRef("pk"))
-        is_over = Q(outcome__is_undone=False) & (Q(outcome__result=Result.CONTINUED) if kind.is_paper else Q())
-        rows = kind.rows(day) if also_listed else kind.rows(day).filter(~Exists(its.exclude(is_over)))
-        found += map(kind, rows.annotate(was_listed=Exists(its)).order_by("pk"))
+        found += kind.offered(day, also_listed=also_listed)
     return found
 
 

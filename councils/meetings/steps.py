@@ -12,6 +12,7 @@ from common.publication import pending_note
 from common.wareki import format_date
 from councils.agenda.agenda import Part
 from councils.agenda.services.carry_overs import carried_over
+from councils.letters.steps import MeetingLetters
 from councils.meetings.quorum import members_present
 from councils.meetings.services import convening
 from councils.meetings.services.meetings import can_open_on
@@ -19,7 +20,7 @@ from councils.minutes import editions
 from councils.minutes.drafting import is_drafted
 from councils.minutes.services.minutes import PAPER_KIND as MINUTES_KIND
 from councils.minutes.services.minutes import lacks_ward_side, needs_reason, publication_refusal
-from councils.models import Convocation, Meeting, MeetingStatus, Minutes, MinutesStatus
+from councils.models import Convocation, LetterKind, Meeting, MeetingStatus, Minutes, MinutesStatus
 from councils.models.votes import NO_DECISION
 from councils.papers import distributing
 from councils.papers.packet_contents import OUTDATED, is_outdated
@@ -35,7 +36,7 @@ from web.steps import Button, Link, Step
 ACTIONS = [
     "put_on_agenda", "number_consultation", "convene_meeting", "add_meeting_paper", "number_file_papers",
     "distribute_papers", "open_meeting", "record_presence", "record_outcome", "close_meeting", "begin_minutes",
-    "record_replies", "add_carried_items",
+    "record_replies", "add_carried_items", "draft_opinion",
 ]  # fmt: skip
 _MINUTES_ACTIONS = ["edit_minutes", "settle_minutes", "publish_minutes"]
 _PACKET = "資料一式の作成"
@@ -58,9 +59,14 @@ class MeetingSteps:
         if self.meeting.status == MeetingStatus.CANCELLED:
             return []
         return [
-            self._agenda(), self._convocation(), self._packet(), self._opening(), self._results(),
+            self._agenda(), self._convocation(), *self.letters.steps(LetterKind.CONSULTATION), self._packet(),
+            self._opening(), self._results(), *self.letters.steps(LetterKind.OPINION),
             self._writing(), self._settling(), self._publication(),
         ]  # fmt: skip
+
+    @cached_property
+    def letters(self) -> MeetingLetters:
+        return MeetingLetters(self.lines, self.today, may_write="draft_opinion" in self.may)
 
     @cached_property
     def notice(self) -> Convocation | None:

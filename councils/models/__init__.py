@@ -5,6 +5,7 @@ from councils.models.amendments import Amendment, AmendmentStage, ComparedProvis
 from councils.models.bodies import Body, BodyKind, BodyRule, Quorum, Restart, Term
 from councils.models.categories import Category, MemberCategory
 from councils.models.follow_ups import FollowUp, FollowUpKind, FollowUpStatus
+from councils.models.letters import CouncilLetter, LetterKind, OpinionPublication
 from councils.models.meetings import (
     Answer,
     Attendance,
@@ -41,11 +42,13 @@ __all__ = [
     "Consultation",
     "Convocation",
     "CorrectionStatus",
+    "CouncilLetter",
     "Distribution",
     "Extent",
     "FollowUp",
     "FollowUpKind",
     "FollowUpStatus",
+    "LetterKind",
     "Meeting",
     "MeetingAttachment",
     "MeetingPaper",
@@ -59,6 +62,7 @@ __all__ = [
     "OfMeeting",
     "Office",
     "OfficeHolding",
+    "OpinionPublication",
     "Outcome",
     "OutcomePhrase",
     "Presence",

@@ -49,6 +49,7 @@ class Body(TrackedModel):
     parent = models.ForeignKey(
         "self", models.PROTECT, null=True, blank=True, related_name="subcommittees", verbose_name="親の審議体"
     )
+    omits_letters = models.BooleanField("諮問書と答申書を使用しない", default=False)
     source_note = models.CharField("備考", max_length=300, blank=True)
 
     class Meta:

@@ -137,6 +137,8 @@ class Outcome(OfMeeting, TrackedModel):
     by_clock = models.BooleanField("時刻の自動記録", default=False)
     # Whether it moved the item's 案件; not so for a file that was settled before the meeting was entered here.
     moved_file = models.BooleanField("案件に反映済", default=False)
+    # It is false for the results of past meetings, whose 答申書 is nobody's task.
+    expects_opinion = models.BooleanField("答申書の作成対象", default=False, editable=False)
     # Corrected away: the item is without an outcome again until the next is entered in the same row.
     is_undone = models.BooleanField("取消し", default=False)
     undone_reason = models.TextField("取消しの理由", blank=True, validators=[reason_text])

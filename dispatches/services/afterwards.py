@@ -112,6 +112,7 @@ def cancel_dispatch(
     if (old := dispatch.replaces) is not None and old.status == Status.REPLACED and old.row != dispatch.row:
         old.status = Status.SENT if old.sent_on else Status.ISSUED
         save(old, actor, "correct_dispatch")
+    dispatch.paper_kind.follow_cancellation(dispatch, on, actor)
     return _follow(dispatch, row, dispatch.sent_on, on, actor) if dispatch.sent_on else dispatch
 
 

@@ -188,6 +188,36 @@ MINUTES = {
     "edit_correction_note": Rule("会議要録の訂正の説明の編集", keepers(), needs_reason=True, only=EDITS),
 }
 
+ISSUED = "issued"
+_READ_LETTERS = {**{role: ward(ISSUED) for role in STAFF}, **keepers(), Role.AUDITOR: ward()}
+
+LETTERS = {
+    "draft_consultation_letter": Rule("審議会の諮問書の作成", keepers(), reverse="drop_council_letter"),
+    "draft_opinion": Rule("審議会の答申書の作成", keepers(), reverse="drop_council_letter"),
+    "view_councilletter": Rule("諮問書・答申書の閲覧", _READ_LETTERS),
+    "print_council_letter": Rule("諮問書・答申書の印刷", _READ_LETTERS),
+    "export_council_letter": Rule("諮問書・答申書のWord出力", _READ_LETTERS),
+    "edit_council_letter": Rule("諮問書・答申書の編集", keepers(DRAFT), only=EDITS),
+    "drop_council_letter": Rule(
+        "諮問書・答申書の取りやめ",
+        keepers(DRAFT),
+        needs_reason=True,
+        reverse="draft_opinion",
+        caution="下書きは、改めて作成できます。入力した文は、引き継ぎません。",
+    ),
+    "confirm_opinion": Rule("会長の確認の記録", keepers(DRAFT), reverse="undo_opinion_confirmation"),
+    "undo_opinion_confirmation": Rule(
+        "会長の確認の取消し", keepers(DRAFT), needs_reason=True, reverse="confirm_opinion"
+    ),
+    "issue_council_letter": Rule(
+        "諮問書・答申書の発出",
+        keepers(DRAFT),
+        final=Cause.ISSUED.because("発出した書類は保管されます。誤りは、訂正の書類で改めます。"),
+    ),
+    "publish_opinion": Rule("答申書の公開", keepers(ISSUED), reverse="withhold_opinion"),
+    "withhold_opinion": Rule("答申書の非公開の登録", keepers(ISSUED), needs_reason=True, reverse="publish_opinion"),
+}
+
 # The department that owes the answer writes it; the secretariat may in its place.
 FOLLOW_UPS = {
     "view_followup": Rule("要対応事項の閲覧", _READ),
@@ -247,6 +277,7 @@ COUNCILS: dict[str, Rule] = {
     **MEETING_PAPERS,
     **RUNNING,
     **MINUTES,
+    **LETTERS,
     **FOLLOW_UPS,
     **AMENDMENTS,
     **PRECEDENTS,

@@ -46,7 +46,7 @@ OFFICE_HEAD_READS = frozenset(
         "copy_statement", "compare_statements", "spread_list", "view_spread", "view_spreadanswer",
         "annual_report", "annual_report_trends", "annual_report_pictures", "print_annual_report",
         "export_annual_report", "carried_over_list", "view_carriedoveryear", "matter_list", "view_commissionmatter",
-        "view_auditpaper", "print_audit_paper",
+        "view_auditpaper", "print_audit_paper", "view_councilletter", "print_council_letter", "export_council_letter",
     }
 )  # fmt: skip
 

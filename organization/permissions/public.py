@@ -53,6 +53,8 @@ PUBLISHED = frozenset(
         "public_minutes_list",
         "public_minutes",
         "public_minutes_pdf",
+        "public_opinion",
+        "public_opinion_pdf",
         "public_incident_year",
         "public_incident_year_pdf",
         "public_incident_year_csv",

@@ -39,6 +39,7 @@ SHOWN: dict[str, tuple[str, ...]] = {
     "convene_meeting": _MEETING,
     "distribute_papers": (*_MEETING[:2], "councils.MeetingPaper.meeting"),
     **dict.fromkeys(["settle_minutes", "publish_minutes", "confirm_publication", "republish_minutes"], _MINUTES),
+    **dict.fromkeys(["confirm_opinion", "issue_council_letter", "publish_opinion"], ()),
     "accept_incident": (*_INCIDENT, "incidents.TimelineEvent.incident"),
     **dict.fromkeys(["settle_severity", "publish_incident", "publish_batch", "publish_yearly_table"], _INCIDENT),
     "issue_statement": _STATEMENT,

@@ -12,6 +12,8 @@ from django.forms import model_to_dict
 from django.urls import reverse
 
 from common import municipality
+from common.wareki import format_date
+from councils.letters.queries import published as published_opinions
 from councils.minutes import editions
 from councils.minutes.search_minutes import public_texts
 from councils.models import CorrectionStatus, MinutesCorrection
@@ -19,7 +21,7 @@ from councils.models.minutes import HEADINGS
 from disclosures.cases.sheets.request_form import REQUEST_FORM
 from history.memo import Memo
 from printing.models import SheetLayout
-from public import activities, assessments, incidents, papers, request_guide
+from public import activities, assessments, incidents, opinions, papers, request_guide
 from public.annual import issued_reports
 from public.councils import published_minutes
 from public.models import SynonymList
@@ -92,6 +94,15 @@ def _minutes(setting: Setting) -> Iterator[Item]:
         )
 
 
+def _opinions(setting: Setting) -> Iterator[Item]:
+    for opinion in published_opinions():
+        title = opinions.title_of(opinion)
+        texts = [title, *opinions.texts_of(opinion).values()]
+        yield Item(
+            opinions.url_of(opinion), opinions.LABEL, title, texts, opinion.clearance, format_date(opinion.paper_day)
+        )
+
+
 def _reports(setting: Setting) -> Iterator[Item]:
     lines = list(Erratum.objects.filter(withdrawn_on=None).values_list("report", "place", "wrong", "right", "note"))
     for report in issued_reports(setting).defer("printed"):
@@ -138,6 +149,7 @@ Source = Callable[[Setting], Iterable[Item]]
 PUBLICATIONS: list[Source] = [
     *(partial(_entries, register) for register in REGISTERS.values()),
     _minutes,
+    _opinions,
     _reports,
     _incident_tables,
     _assessments,

@@ -7,7 +7,6 @@ from django.test.utils import CaptureQueriesContext
 from django.urls import reverse
 
 from councils.agenda.precedents import SAME_KIND, SAME_PARTNER, similar_to
-from councils.agenda.services.agenda import add_block, add_item, give_number
 from councils.agenda.views.precedents import GROUNDS
 from councils.meetings.services.outcomes import settle_items
 from councils.minutes.services.minutes import begin_minutes, send_minutes, settle_minutes
@@ -105,9 +104,7 @@ def test_a_result_is_not_repeated_as_its_phrase(meeting, outsourcing):
     assert "（原案どおり承認）" not in found(signed_in(), "").text
 
 
-def test_the_meeting_and_the_search_say_where_a_consultations_papers_go(meeting):
-    block = add_block(meeting, kind="consultation", actor=SYSTEM)
-    give_number(add_item(block, title="運用の細則について", subject="free", actor=SYSTEM), actor=SYSTEM)
+def test_the_search_says_how_a_consultations_papers_are_made():
     client = signed_in(Role.SECRETARIAT)
-    for url in (meeting.get_absolute_url(), "/search/?q=諮問書", "/search/?q=答申"):
+    for url in ("/search/?q=諮問書", "/search/?q=答申"):
         assert "/manual/number-consultation/" in client.get(url).text

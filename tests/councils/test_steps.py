@@ -58,6 +58,9 @@ def test_a_coming_meeting_is_led_to_its_packet_and_waits_for_its_day(secretary):
     assert secretary.post(convene, given | {"previewed": again.context["previewed"]}).status_code == 303
 
     step = current(steps_of(secretary, meeting))
+    assert step.button.label == "諮問書を作成"
+    meeting.body.store_as(SYSTEM, action="edit_reference", omits_letters=True)
+    step = current(steps_of(secretary, meeting))
     assert (step.note, step.button.label) == ("資料がありません：制度の在り方", "資料を追加")
     add_paper(meeting.items.get(), title="制度の在り方", text="１ 概要", is_ready=True, actor=SYSTEM)
     packet = current(steps_of(secretary, meeting)).button
@@ -84,17 +87,17 @@ def test_the_packet_is_out_of_date_after_each_change_of_what_it_prints_but_not_a
         setattr(row, name, "変更後")
         row.save_as(SYSTEM, action="edit_meeting")
         assert is_outdated(made), row
-    step = steps_of(secretary, meeting)[2]
+    step = steps_of(secretary, meeting)[3]
     assert (step.done, step.note, step.button.label) == (False, OUTDATED, "資料一式を再作成")
     assert OUTDATED in secretary.get(reverse("meeting_papers", args=[meeting.pk])).text
 
     made = distribute(meeting, pdf(), actor=SYSTEM)
     settle_items(meeting, [item], result="approved", method="none", actor=SYSTEM)
-    assert steps_of(secretary, meeting)[2].done
+    assert steps_of(secretary, meeting)[3].done
     told(meeting)
-    assert steps_of(secretary, meeting)[2].button.label == "資料を追加"
+    assert steps_of(secretary, meeting)[3].button.label == "資料を追加"
     assert not is_outdated(Distribution(meeting=meeting))  # stored by an earlier release
-    assert steps_of(secretary, adjourned(meeting))[2].done
+    assert steps_of(secretary, adjourned(meeting))[3].done
 
 
 def test_a_reader_is_offered_no_step(client):

@@ -12,6 +12,7 @@ from django.urls import reverse
 from audits.services.findings import add_finding
 from councils.agenda.services.agenda import add_block, add_item, put_on_agenda
 from councils.meetings.services.convening import convene_meeting
+from councils.members.services.members import hold_office
 from councils.minutes.services.minutes import begin_minutes, publish_minutes, send_minutes, settle_minutes
 from councils.models import BlockKind
 from councils.papers.services import NotDistributable, require_distributable
@@ -35,6 +36,7 @@ from reports.services.annual import issue_annual_report
 from tests.audits import test_audit_papers as audit_papers
 from tests.audits.factories import AuditItemFactory, planned
 from tests.audits.factories import settled as settled_audit
+from tests.councils import letters as council_letters
 from tests.councils.factories import AppointmentFactory, TermFactory, meeting_of
 from tests.councils.sittings import sitting
 from tests.disclosures import letters
@@ -105,6 +107,13 @@ def convocation():
     return paper(row, partial(AppointmentFactory, term=row.term), issue, "宛先の委員")
 
 
+def council_letter():
+    term = TermFactory()
+    row = council_letters.drafted(council_letters.asked(meeting_of(term)), "consultation")
+    elect = partial(hold_office, AppointmentFactory(term=term), office="chair", actor=SYSTEM)
+    return paper(row, elect, council_letters.issued, "宛名")
+
+
 def minutes():
     row = settled(sitting(members=3, present=3))
 
@@ -131,12 +140,17 @@ PAPERS = {
     "statement": statement,
     "audit-paper": audit_paper,
     "convocation": convocation,
+    "council-letter": council_letter,
     "minutes": minutes,
     "annual-report": annual_report,
 }
 
 
-OUTPUTS = {"statement": ["print_statement", "export_statement"], "audit-paper": ["print_audit_paper"]}
+OUTPUTS = {
+    "statement": ["print_statement", "export_statement"],
+    "audit-paper": ["print_audit_paper"],
+    "council-letter": ["print_council_letter", "export_council_letter"],
+}
 
 
 def version(client, url):

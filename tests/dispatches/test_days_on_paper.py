@@ -18,6 +18,7 @@ from organization.models import Role
 from reports.models import AnnualReport
 from tests.audits import test_audit_papers as audit_papers
 from tests.audits.factories import planned
+from tests.councils import letters as council_letters
 from tests.councils.factories import TermFactory, meeting_of
 from tests.disclosures import letters
 from tests.dispatches.desk import TODAY, browser, choose
@@ -44,6 +45,7 @@ def papers():
         statements.drafted(),
         audit_papers.drafted(),
         meeting(),
+        council_letters.drafted(council_letters.asked(meeting()), "consultation"),
         Minutes(meeting=meeting_of(TermFactory(), held_on=EARLIER)),
         AnnualReport(fiscal_year=TODAY.year - 2),
     ]

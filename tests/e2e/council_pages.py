@@ -32,6 +32,7 @@ from incidents.timeline.services import edit_timeline
 from organization.models import Department
 from records.proposals.services.conditions import fulfil_conditions
 from records.proposals.services.settling import decide_proposal
+from tests.councils import letters as council_letters
 from tests.councils.factories import an_amendment, meeting_of
 from tests.councils.minutes import corrected, published_minutes
 from tests.councils.sittings import adjourned, sitting, told
@@ -316,4 +317,29 @@ def minutes():
         Page("public_minutes", "shingikai", [again.meeting.token]),
         Page("import_minutes", "shingikai"),
         Page("confirm_minutes_import", "shingikai", [stored.pk]),
+    ]
+
+
+def letters():
+    """Return the pages of a 諮問書 and a 答申書, from the draft to the public page."""
+    meeting = sitting(members=1, term=a_meeting().term, held_on=timezone.localdate())
+    item = council_letters.decided(council_letters.asked(meeting))
+    draft = council_letters.opinion_draft(meeting)
+    request = council_letters.drafted(draft.item, "consultation")
+    confirmed = council_letters.confirmed(council_letters.opinion_draft(meeting))
+    issued = council_letters.issued(council_letters.opinion_draft(meeting))
+    public = council_letters.published(council_letters.opinion_draft(meeting))
+    return [
+        Page("view_meeting", "shingikai", [meeting.pk]),
+        Page("draft_consultation_letter", "shingikai", [item.pk]),
+        Page("draft_opinion", "shingikai", [item.pk]),
+        *[Page("view_councilletter", "shingikai", [letter.pk]) for letter in (request, draft, public)],
+        *[
+            Page(name, "shingikai", [draft.pk])
+            for name in ("edit_council_letter", "confirm_opinion", "drop_council_letter")
+        ],
+        *[Page(name, "shingikai", [confirmed.pk]) for name in ("undo_opinion_confirmation", "issue_council_letter")],
+        Page("publish_opinion", "shingikai", [issued.pk]),
+        Page("withhold_opinion", "shingikai", [public.pk]),
+        Page("public_opinion", "", [public.publication.key]),
     ]

@@ -46,7 +46,7 @@ NOT_IN_THE_TABLE = {
     "it is about no one 課": (
         "close_meeting close_safeguards plan_course plan_rotation publish_errata publish_yearly_table decide_disposal"
     ),
-    "nobody asked for it": "register_assessed_work",
+    "nobody asked for it": "register_assessed_work confirm_opinion publish_opinion",
 }
 
 

@@ -32,6 +32,7 @@ STANDS_ON = {
     "complaints/referrals/#": "complaints.ComplaintReferral",
     "council/amendments/#": "councils.Amendment",
     "council/follow-ups/#": "councils.FollowUp",
+    "council/letters/#": "councils.CouncilLetter",
     "council/meetings/#": "councils.Meeting",
     "council/members/#": "councils.Member",
     "council/minutes/#": "councils.Minutes",

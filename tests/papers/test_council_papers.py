@@ -105,7 +105,7 @@ ITEM = Fields(
 )
 AGENDA = {
     "meeting": MEETING,
-    "body": Fields(shown="name", left_out={SECRETARIAT: "short_name kind office parent"}),
+    "body": Fields(shown="name", left_out={SECRETARIAT: "short_name kind office parent omits_letters"}),
     "block": Fields(shown="heading", steers={"it says how items are counted": "kind"}),
     "item": ITEM,
     "consultation": Fields(

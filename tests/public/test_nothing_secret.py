@@ -17,6 +17,7 @@ from django.utils import timezone
 from assessments.services.public_entries import show_assessment
 from assessments.services.sheets import attach_assessment_sheet
 from common.wareki import PartialDate
+from councils.letters.services.publication import withhold_opinion
 from councils.minutes.services.minutes import edit_minutes
 from councils.minutes.services.minutes_corrections import correct_minutes
 from councils.minutes.services.utterances import add_utterance
@@ -38,7 +39,9 @@ from registry.models import ActivityStatus, ActivityVersion, CollectingForm
 from reports import sheets
 from reports.models import AnnualReport, Erratum
 from tests.assessments import factories as works
+from tests.councils import letters as council_letters
 from tests.councils.factories import TermFactory, meeting_of
+from tests.councils.sittings import sitting
 from tests.ending import end_transaction
 from tests.files.conftest import pdf
 from tests.organization.factories import DepartmentFactory, DivisionFactory, OrganFactory, person
@@ -75,11 +78,13 @@ class Scene:
         self.today = timezone.localdate()
         self.keys: dict[str, list] = {"files": [], "activities": []}
         self.minutes: list = []
+        self.opinions: list = []
         self._policies()
         self.custom_fields = {register: self._custom_fields(register) for register in ("activity", "file")}
         self._activities()
         self._files()
         self._councils()
+        self._opinions()
         self._incidents()
         self._reports()
         self._assessments()
@@ -244,6 +249,21 @@ class Scene:
             if is_shown:
                 show_assessment(row, is_shown=True, opinions_to=self.marks.shown(), actor=SYSTEM)
 
+    def _opinions(self):
+        def marked(letter, mark):
+            return council_letters.edited(letter, title=mark(), reasons=mark(), sender=mark())
+
+        meeting = sitting(members=1)
+        shown = marked(council_letters.opinion_draft(meeting), self.marks.shown)
+        closed, withheld, unpublished = (
+            marked(council_letters.opinion_draft(meeting), self.marks.hidden) for _ in range(3)
+        )
+        council_letters.issued(unpublished)
+        self.opinions = [council_letters.published(draft).publication.key for draft in (shown, closed, withheld)]
+        council_letters.issued(marked(council_letters.drafted(shown.item, "consultation"), self.marks.hidden))
+        closed.item.store_as(SYSTEM, action="edit_agenda_item", is_public=False, closed_ground=self.marks.hidden())
+        withhold_opinion(withheld, reason=self.marks.hidden(), actor=SYSTEM)
+
     def _minutes(self, term, *shown, status):
         meeting = meeting_of(term, source_note=self.marks.hidden())
         days = {"settled_on": self.today, "published_on": self.today}
@@ -272,6 +292,8 @@ def addresses(scene):
     found += [reverse(name, args=["disclosure"]) for name in ("public_request_form_pdf", "public_request_form_word")]
     for key in scene.minutes:
         found += [reverse(name, args=[key]) for name in ("public_minutes", "public_minutes_pdf")]
+    for key in scene.opinions:
+        found += [reverse(name, args=[key]) for name in ("public_opinion", "public_opinion_pdf")]
     found.append(reverse("public_report_list"))
     for year in (2023, 2024):
         found += [reverse(name, args=[year]) for name in ("public_report", "public_report_pdf")]

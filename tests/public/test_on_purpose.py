@@ -18,6 +18,7 @@ from django.utils import timezone
 
 from administration.master_data.registry import all_masters
 from assessments.services.public_entries import show_assessment
+from councils.letters.services.publication import withhold_opinion
 from councils.meetings.services.meetings import EDITABLE, edit_meeting
 from councils.minutes.services import minutes as minutes_services
 from councils.minutes.services.minutes_corrections import correct_minutes, republish_minutes
@@ -35,6 +36,7 @@ from registry.services import register_activity
 from reports.corrections import corrections
 from reports.services.errata import publish_errata
 from tests.assessments import factories as works
+from tests.councils import letters as council_letters
 from tests.councils.sittings import sitting
 from tests.ending import end_transaction
 from tests.file_register.factories import changed_file, published, registered_file
@@ -65,6 +67,7 @@ def everything_published():
     w.activity = registered_activity(w.department)
     w.entry = published(registered_file(w.department))
     w.minutes = minutes_services.publish_minutes(settled(sitting(members=1)), actor=SYSTEM)
+    w.opinion = council_letters.published(council_letters.opinion_draft(sitting(members=1)))
     table_issued(YEAR)
     w.report = issued(YEAR)
     w.round = show_round(works.heard(works.with_sheet(works.started(works.work(w.department, persons=350_000)))))
@@ -76,7 +79,7 @@ _rows, w = shared(everything_published)
 
 
 def move_meeting(w):
-    meeting = Meeting.objects.get()
+    meeting = Meeting.objects.get(minutes=w.minutes)
     values = {name: getattr(meeting, name) for name in EDITABLE} | {"number": 9, "place": "別館"}
     edit_meeting(meeting, values=values, lock=meeting.lock, actor=SYSTEM)
 
@@ -114,6 +117,12 @@ KINDS = {
     ),
     "minutes": Kind(
         lambda w: reverse("public_minutes", args=[w.minutes.meeting.token]), move_meeting, correct_the_minutes
+    ),
+    "opinion": Kind(
+        lambda w: reverse("public_opinion", args=[w.opinion.publication.key]),
+        lambda w: w.opinion.item.store_as(SYSTEM, action="edit_agenda_item", title="別の件名"),
+        lambda w: withhold_opinion(w.opinion, reason="個人名があるため", actor=SYSTEM),
+        has_task=False,
     ),
     "report": Kind(
         lambda w: reverse("public_report", args=[YEAR]),

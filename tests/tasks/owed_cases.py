@@ -31,6 +31,15 @@ NOT_DRIVEN = {
     "assessments.WorksWithoutActivity": "it takes a registration first; tests/assessments/test_hand_overs.py links one",
     "assessments.PublicRoundsToCorrect": "tests/public/test_on_purpose.py follows it",
     "councils.AmendmentsUnderWay": "it waits for the assembly, so it has no verb and no button",
+    **dict.fromkeys(
+        [
+            "councils.OpinionsToDraft",
+            "councils.LetterDrafts",
+            "councils.LettersToCorrect",
+            "councils.OpinionsToPublish",
+        ],
+        "tests/councils/test_letters.py follows it to the published 答申書",
+    ),
     "councils.CarriedItems": "tests/councils/test_quorum_and_carry_over.py follows it onto the next agenda",
     "councils.PapersToReport": "tests/councils/test_matters.py follows it into the packet",
     "audits.PaperDrafts": "its texts are typed over several pages; tests/audits/test_audit_papers.py issues it",

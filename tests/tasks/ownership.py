@@ -115,6 +115,7 @@ STATES = {
     "safeguards.SelfCheck": States("submitted", _PLAN_IS_OPEN),
     "safeguards.SelfCheckAnswer": States("done", Q(reply="unmet", sheet__status="submitted"), lambda row: [row.sheet]),
     "councils.Meeting": States("closed cancelled"),
+    "councils.CouncilLetter": States("issued dropped", through=_of_paper),
     "councils.Amendment": States("enacted", waits={"draft": "the assembly"}),
     "councils.Minutes": States("published", Q(meeting__is_public=True) | ~Q(status="settled"), _of_minutes),
     "councils.MinutesCorrection": States(

@@ -15,6 +15,7 @@ from councils.agenda.changes import outdated_fields
 from councils.agenda.lawful import ground_of, require_lawful
 from councils.agenda.numbering import next_consultation_number, rule_of, series_of
 from councils.agenda.ordering import Order
+from councils.letters.services.meeting_papers import join_papers
 from councils.meetings.locks import lock_meeting, locked_meeting
 from councils.models import (
     AgendaBlock,
@@ -333,6 +334,8 @@ def give_number(item: AgendaItem, *, actor: Actor, number: int | None = None, gr
         raise HasItsNumber(item, earlier)
     consultation = earlier or _new_consultation(item, number, ground or ground_of(meeting, item.subject), actor)
     item.store_as(actor, action="number_consultation", consultation=consultation)
+    if earlier is not None:
+        join_papers(item, actor=actor)
     return consultation
 
 

@@ -8,6 +8,7 @@ from django.db.models.lookups import Exact
 
 from councils.agenda.matters import OFFERED
 from councils.agenda.services.agenda import add_block, add_item
+from councils.letters.services.meeting_papers import join_papers, letter_papers
 from councils.meetings.locks import locked_meeting
 from councils.models import AgendaItem, Meeting, MeetingStatus, Result
 from councils.papers.services import add_paper, attach
@@ -63,13 +64,14 @@ def add_carried_items(meeting: Meeting, *, actor: Actor) -> list[AgendaItem]:
         item = add_item(block, actor=actor, **{name: getattr(old, name) for name in _COPIED})
         item.carried_from, item.consultation = source, old.consultation
         added.append(item.store_as(actor, action=action))
+        join_papers(item, actor=actor)
         _copy_papers(old, item, actor)
     return added
 
 
 def _copy_papers(old: AgendaItem, item: AgendaItem, actor: Actor) -> None:
     """As drafts, because they were written for another day."""
-    for paper in old.papers.all():
+    for paper in old.papers.exclude(pk__in=letter_papers(old)):
         if paper.is_removed and paper.history.latest("history_id").action != "remove_agenda_item":
             continue
         values = {name: getattr(paper, name) for name in ("title", "text", "dated", "senders", "on_desk")}

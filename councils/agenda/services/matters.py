@@ -7,6 +7,7 @@ from django.utils import timezone
 
 from councils.agenda.matters import Matter, open_items
 from councils.agenda.services.agenda import add_block, add_item, give_number
+from councils.letters.services.meeting_papers import join_papers
 from councils.meetings.locks import locked_meeting
 from councils.meetings.notifications import tell_secretariat
 from councils.models import AgendaBlock, AgendaItem, BlockKind, Consultation, Meeting
@@ -43,8 +44,17 @@ def bring_matter(
     item.store_as(actor, action="add_agenda_item", consultation=earlier, **link)
     if block.kind == BlockKind.CONSULTATION:
         give_number(item, actor=actor)
+        join_papers(item, actor=actor)
     if (content := matter.pdf(timezone.localdate())) or matter.text:
         name = f"{str(matter)[:80]}.pdf"
-        add_paper(item, title=item.title, text=matter.text, content=content, file_name=name, is_ready=True, actor=actor)
+        add_paper(
+            item,
+            title=item.title,
+            text=matter.text,
+            content=content,
+            file_name=name,
+            is_ready=matter.is_paper_ready,
+            actor=actor,
+        )
     tell_secretariat(item, "が、次第に追加されました。", actor)
     return item

@@ -253,7 +253,7 @@ class AddCarriedItemsView(MeetingActionView):
     service = add_carried_items
 
     def get_success_message(self, result: Any) -> str:
-        return f"持ち越された議題を{len(result)}件追加しました。資料は、改めて追加してください。"
+        return f"持ち越された議題を{len(result)}件追加しました。資料も複写したので、確認して確定してください。"
 
 
 class RefreshAgendaView(MeetingActionView):

@@ -348,10 +348,10 @@ def cancel_meeting(meeting: Meeting, *, reason: str, actor: Actor) -> Meeting:
 
 
 def _renumber_consultations(meeting: Meeting, actor: Actor) -> None:
-    """In the count of the new day. A 諮問 that goes on from another meeting keeps its number wherever it goes."""
+    """In the count of the new day. A 諮問 keeps its number if it goes on from another meeting, or has its 諮問書."""
     series = series_of(rule_of(meeting.body, meeting.held_on).consultation_restart, meeting.held_on, meeting.term)
     for row in Consultation.objects.filter(items__meeting=meeting, items__is_removed=False).exclude(series=series):
-        if not row.items.exclude(meeting=meeting).exists():
+        if not row.items.exclude(meeting=meeting).exists() and not row.letters.in_force().exists():
             former, number = str(row), next_consultation_number(meeting.body, series)
             row.store_as(actor, action="edit_meeting", series=series, number=number)
             side_effects.report(f"{former}の番号（{row}に変更）")

@@ -8,6 +8,7 @@ from django.utils import timezone
 
 from common.wareki import format_date
 from councils.agenda.services.agenda import remove_agenda_item
+from councils.letters.queries import DECISIONS, RECENT, has_letters
 from councils.meetings.notifications import tell_secretariat
 from councils.meetings.quorum import clock_of, counts_since, has_quorum, members_present, quorum_needed
 from councils.meetings.services.proposal_sync import align, revoke, route_of, write_outcome, written_by
@@ -244,6 +245,9 @@ def record_outcome(
     )
     by_clock = at is None and moment is not None and clock_of(meeting) is not None
     more = {"vote": vote, "dissent": dissent, "taken_at": moment, "by_clock": by_clock}
+    is_past = settled_before or meeting.held_on < timezone.localdate() - RECENT
+    if result in DECISIONS and not is_past and has_letters(item):
+        more["expects_opinion"] = True
     return _settle(outcome, actor, "record_outcome", settled_before=settled_before, **more)
 
 

@@ -159,6 +159,7 @@ def view_meeting(request: HttpRequest, pk: int) -> HttpResponse:
         **meeting_frame(meeting, request.user, "view_meeting"),
         "may": may,
         "steps": steps.all(),
+        "letters": steps.letters.issued,
         "parts": parts,
         "remarks": remarks(meeting, parts) if meeting.status in UNDER_WAY else [],
         "members": len(answers),

@@ -32,6 +32,7 @@ class BodyForm(StepForm):
     consultation_restart = forms.ChoiceField(label="諮問番号の数え方", choices=[*_CHOOSE, *Restart.choices])
     quorum = forms.ChoiceField(label="定足数", choices=[*_CHOOSE, *Quorum.choices])
     basis = forms.CharField(label="根拠", max_length=300, required=False, help_text="条例や要綱の名称と条項")
+    omits_letters = forms.BooleanField(label="諮問書と答申書を使用しない", required=False)
     term_number = count_field("現在の期", least=1)
     starts_on = day_box("期の開始日", required=False)
     ends_on = day_box("期の終了日", required=False)

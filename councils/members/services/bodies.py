@@ -29,6 +29,7 @@ def create_body(
     term_number: int | None = None,
     starts_on: date | None = None,
     ends_on: date | None = None,
+    omits_letters: bool = False,
 ) -> Body:
     """A body with all that its first meeting needs: its rule, the phrases of results and, if given, the current term.
 
@@ -41,7 +42,7 @@ def create_body(
     keys = {other.key for other in others}
     key = next(key for number in count(1) if (key := f"{kind}-{number}") not in keys)
     body = Body(key=key, name=name, short_name=short_name, kind=kind, office=office, parent=parent)
-    body.store_as(actor, action="create_body")
+    body.store_as(actor, action="create_body", omits_letters=omits_letters)
     rows: list[BodyRule | OutcomePhrase | Term] = [BodyRule(body=body, **rule)]
     rows += [
         OutcomePhrase(body=body, result=result, words=result.label, position=position)

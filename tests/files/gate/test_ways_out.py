@@ -16,7 +16,7 @@ from PIL import Image
 from assessments.keeping import SHEET
 from assessments.services.public_entries import show_assessment
 from assessments.services.sheets import attach_assessment_sheet
-from councils.keeping import PAPERS
+from councils.keeping import OPINIONS, PAPERS
 from councils.models import Distribution
 from councils.papers import distributing
 from councils.papers.packet import print_paper
@@ -35,6 +35,7 @@ from public.site import services as site
 from records.papers.attaching import PURPOSE
 from records.papers.figures import for_print
 from tests.assessments.factories import TODAY, published, started, submitted, work
+from tests.councils import letters as council_letters
 from tests.councils.sittings import sitting, told
 from tests.files.conftest import pdf
 from tests.files.gate.uploads import BOX, SECRET, annotation, look_alike, outside, page_with, pictures, unpacked
@@ -102,7 +103,22 @@ def on_the_public_pages(meeting, office):
         yield archive.read(name)
 
 
-WAYS_OUT = {PAPERS: in_a_packet, PURPOSE: with_a_proposal, SHEET: on_the_public_pages}
+def as_an_opinion(meeting, office):
+    draft = council_letters.opinion_draft(meeting, upload=Upload("答申.pdf", BLACKED_OUT))
+    with pytest.raises(gate.FileHeld, match="1ページ"):
+        council_letters.issued(draft)
+    inspection = gate.clear_file(gate.inspect_file(draft.upload), clearance=Clearance.COPY, actor=office)
+    key = council_letters.published(draft).publication.key
+    url = reverse("public_opinion_pdf", args=[key])
+    yield Client().get(url).getvalue()
+    with ZipFile(BytesIO(site.build().content)) as archive:
+        (name,) = [name for name in archive.namelist() if name.endswith(f"{key}.pdf")]
+        yield archive.read(name)
+    gate.clear_file(inspection, clearance="", actor=office)
+    assert Client().get(url).status_code == 404
+
+
+WAYS_OUT = {OPINIONS: as_an_opinion, PAPERS: in_a_packet, PURPOSE: with_a_proposal, SHEET: on_the_public_pages}
 
 
 def test_every_purpose_says_whether_its_files_leave():

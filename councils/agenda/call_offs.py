@@ -1,0 +1,59 @@
+"""Finds what was called off after the council had heard it. The audit trail says when and why."""
+
+from collections import defaultdict
+from collections.abc import Collection
+from dataclasses import dataclass
+from datetime import date, datetime
+
+from django.db.models import Exists, Min, OuterRef, Q, QuerySet
+from django.utils import timezone
+
+from councils.models import AgendaItem, BlockKind, Result
+from records.models import Proposal
+from records.sheets.kinds import KINDS, sheet_name
+from records.states import Status
+
+_HEARD_AND_CALLED_OFF = Q(is_called_off=True, status__in=[Status.DECIDED, Status.REPORTED])
+
+
+@dataclass(frozen=True)
+class CallOff:
+    at: datetime
+    subject: str
+    reason: str
+
+    @property
+    def day(self) -> date:
+        return timezone.localdate(self.at)
+
+
+def proposals() -> QuerySet[Proposal]:
+    """Return those with a sheet that was called off, and those that were withdrawn during their 継続審議."""
+    items = AgendaItem.objects.filter(is_removed=False, proposal__status=Status.WITHDRAWN)
+    deferred = Q(outcome__result=Result.CONTINUED, outcome__is_undone=False)
+    condition = Q(pk__in=items.filter(deferred, block__kind=BlockKind.CONSULTATION).values("proposal"))
+    # On an agenda that has it again, the council hears of the withdrawal as that item's result.
+    condition &= ~Q(pk__in=items.exclude(deferred).values("proposal"))
+    for kind in KINDS.values():
+        condition |= Q(pk__in=kind.model.objects.filter(_HEARD_AND_CALLED_OFF).values("proposal"))
+    return Proposal.objects.filter(condition)
+
+
+def call_offs_of(keys: Collection[int]) -> dict[int, list[CallOff]]:
+    """Return them by proposal, with one query for each kind of record."""
+    found = defaultdict(list)
+    for entry in _beginnings(Proposal.history.filter(id__in=keys), Q(status=Status.WITHDRAWN)):
+        found[entry.id].append(CallOff(entry.history_date, "継続審議となっていた案件", entry.history_change_reason))
+    for kind in KINDS.values():
+        for entry in _beginnings(kind.model.history.filter(proposal__in=keys), _HEARD_AND_CALLED_OFF):
+            sheet = entry.instance
+            subject = f"{sheet_name(sheet)}の{sheet.event}"
+            found[entry.proposal_id].append(CallOff(entry.history_date, subject, entry.history_change_reason))
+    return found
+
+
+def _beginnings(trail: QuerySet, state: Q) -> QuerySet:
+    """Return the entries since which their rows have been in `state` without a break."""
+    left_again = trail.filter(~state, id=OuterRef("id"), history_id__gt=OuterRef("history_id"))
+    lasting = trail.filter(state, ~Exists(left_again)).order_by()
+    return trail.filter(history_id__in=lasting.values("id").annotate(first=Min("history_id")).values("first"))

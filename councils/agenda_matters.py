@@ -1,0 +1,96 @@
+"""Offers the agenda a report on each proposal that was called off after the council had heard it."""
+
+from collections.abc import Sequence
+from datetime import date, datetime
+
+from django.db.migrations.recorder import MigrationRecorder
+from django.db.models import QuerySet
+from django.utils.text import Truncator
+
+from common.wareki import format_date
+from councils.agenda import call_offs
+from councils.agenda.call_offs import CallOff
+from councils.agenda.matters import OFFERED, Matter, register
+from councils.letters.queries import closed_items
+from councils.models import AgendaItem, Result
+from history.memo import CONSTANT_TABLES
+from records.models import Proposal
+
+CONSTANT_TABLES.add(MigrationRecorder.Migration._meta.db_table)  # or the home would not keep its tasks
+
+
+@register
+class CalledOffProposal(Matter):
+    code = "called-off"
+    page = "proposal_list"
+    is_paper_ready = False  # the reason was written for the office, so the secretariat reads it first
+
+    def __init__(self, row: Proposal, events: Sequence[CallOff] = ()) -> None:
+        super().__init__(row)
+        self.events = sorted(events, key=lambda event: event.at)
+
+    def __str__(self) -> str:
+        return f"「{Truncator(self.row.title).chars(200)}」の取りやめ"
+
+    @classmethod
+    def rows(cls, day: date) -> QuerySet[Proposal]:
+        return call_offs.proposals()
+
+    @classmethod
+    def offered(cls, day: date, *, also_listed: bool) -> list[Matter]:
+        """A proposal is offered again when another of its sheets is called off."""
+        proposals = cls.rows(day).order_by("pk").in_bulk()
+        if not proposals:
+            return []
+        listed_at = cls._listed_at(only_settled=also_listed)
+        found: list[Matter] = []
+        for key, events in sorted(call_offs.call_offs_of(list(proposals)).items()):
+            untold = [event for event in events if event.day >= day - OFFERED]
+            if key in listed_at:
+                untold = [event for event in untold if event.at > listed_at[key]]
+            if untold:
+                found.append(cls(proposals[key], untold))
+        return found
+
+    @classmethod
+    def _listed_at(cls, *, only_settled: bool) -> dict[int, datetime]:
+        """Return when each proposal's last report was put on an agenda, unless it was put off."""
+        items = AgendaItem.objects.filter(matter_kind=cls.code, is_removed=False)
+        items = items.exclude(outcome__result=Result.CONTINUED, outcome__is_undone=False)
+        if only_settled:
+            items = items.filter(outcome__is_undone=False)
+        entries = AgendaItem.history.filter(id__in=items.values("pk"), action="add_agenda_item")
+        return dict(entries.order_by("history_id").values_list("matter_row", "history_date"))
+
+    @property
+    def since(self) -> date:
+        return self.events[0].day
+
+    def is_task(self, last_met_on: date) -> bool:
+        """Before the upgrade that brought these reports, the council was told outside the application."""
+        upgrade = MigrationRecorder.Migration.objects.filter(app="councils", name="0013_council_letters")
+        return not upgrade.filter(applied__gt=self.events[-1].at).exists()
+
+    def item(self) -> dict[str, object]:
+        values = super().item() | {"presenter": self.row.owner.name}
+        closed = closed_items().filter(proposal=self.row).last()
+        if closed is not None:
+            values |= {"is_public": False, "closed_ground": closed.closed_ground or closed.meeting.closed_ground}
+        return values
+
+    def pdf(self, day: date) -> None:
+        return None
+
+    @property
+    def text(self) -> str:  # type: ignore[override]
+        lines = ["１　案件", self.row.title]
+        heard = self.row.agenda_items.filter(is_removed=False, outcome__is_undone=False)
+        for item in heard.order_by("meeting__held_on"):
+            lines.append(
+                f"・{item.meeting}（{format_date(item.meeting.held_on)}）　{item.outcome.get_result_display()}"
+            )
+        lines.append("２　取りやめた事項")
+        lines += [f"・{event.subject}（{format_date(event.day)}登録）" for event in self.events]
+        lines.append("３　理由")
+        lines += dict.fromkeys(event.reason for event in self.events if event.reason)
+        return "\n".join(lines)

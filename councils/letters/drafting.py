@@ -1,0 +1,137 @@
+"""Gives a letter's words from the agenda, the result and the roster, so that nothing is typed twice."""
+
+from datetime import date
+
+from django.db.models import Q
+from django.utils import timezone
+
+from common.wareki import format_date
+from councils.letters import queries
+from councils.models import AgendaItem, Body, CouncilLetter, LetterKind, Office, OfficeHolding, Outcome
+from dispatches.models import Dispatch
+from history.facts import Fact, Snapshot
+from incidents.statements.merging import merged
+from organization.models import Department
+from organization.municipality import organ_name, signature
+from printing import sheets
+
+# These print below 記, in this order.
+SECTIONS: dict[str, tuple[str, ...]] = {
+    LetterKind.CONSULTATION: ("question", "reasons", "ground", "presenter"),
+    LetterKind.OPINION: ("conclusion", "conditions", "reasons", "dissent", "course"),
+}
+_PROSE = {"question", "conclusion", "conditions", "dissent", "ground", "course"}
+
+
+def departments_of(item: AgendaItem) -> list[Department]:
+    """Return the 課 that has brought the item, or those that present it."""
+    if item.proposal is not None:
+        return [item.proposal.owner]
+    named = Department.objects.filter(name__in=item.presenter_names)
+    return list(named.as_of(item.meeting.held_on) or named)
+
+
+def issued_request(consultation: int | None) -> CouncilLetter | None:
+    """Return the 諮問書 in force."""
+    return CouncilLetter.objects.in_force().filter(Q(consultation=consultation), kind=LetterKind.CONSULTATION).last()
+
+
+def proposed_organ(item: AgendaItem) -> Department | None:
+    """Return the 実施機関 that has asked, else that of the item's departments. None stands for the head."""
+    request = issued_request(item.consultation_id)
+    if request is not None:
+        return request.organ
+    organs = {department.lineage[-1] for department in departments_of(item)}
+    if len(organs) != 1:
+        return None
+    organ = organs.pop()
+    return None if organ_name(organ) == organ_name() else organ
+
+
+def chair_of(body: Body, day: date) -> str:
+    """Return the title alone where the roster names no 会長."""
+    holdings = OfficeHolding.objects.as_of(day).filter(office=Office.CHAIR, appointment__member__body=body)
+    holding = holdings.select_related("appointment__member").last()
+    if holding is None:
+        return str(Office.CHAIR.label)
+    member = holding.appointment.member.named_on(day)
+    return f"{Office.CHAIR.label}　{member.surname} {member.given_name}".strip()
+
+
+def source_item(letter: CouncilLetter) -> AgendaItem | None:
+    """Return the item that the letter would be drafted from now."""
+    items = queries.items_of(letter.consultation)
+    if letter.is_opinion:
+        items = items.filter(pk__in=queries.decisions().values("item"))
+    return items.last()
+
+
+def facts_of(letter: CouncilLetter) -> list[Fact]:
+    """Each fact is named as the field that it fills."""
+    item = source_item(letter) or letter.item
+    consultation = letter.consultation
+    day = max(letter.paper_day, timezone.localdate())
+    chair = f"{consultation.body.name}　{chair_of(consultation.body, day)}"
+    head = signature(letter.organ, day)
+    if letter.is_opinion:
+        words = {"addressee": head, "sender": chair, "title": item.title, **_opinion_words(letter, item)}
+    else:
+        words = {"addressee": chair, "sender": head, "title": item.title, "question": item.title}
+        words |= {"ground": consultation.ground, "presenter": item.presenter}
+    words["consultation_number"] = str(consultation.number)
+    labels = {field.name: str(field.verbose_name) for field in CouncilLetter._meta.fields}
+    return [Fact(name, labels[name], text) for name, text in words.items()]
+
+
+def fill(letter: CouncilLetter, made_from: Snapshot) -> None:
+    """Put the facts that differ from `made_from` into the unsaved letter. Sentences that a person wrote stay."""
+    letter.item = source_item(letter) or letter.item
+    for fact in facts_of(letter):
+        if fact.name not in made_from:
+            setattr(letter, fact.name, fact.value)
+            continue
+        _, drafted = made_from[fact.name]
+        if drafted == fact.value:
+            continue
+        if fact.name in _PROSE:
+            setattr(letter, fact.name, merged(drafted, getattr(letter, fact.name), fact.value))
+        else:
+            setattr(letter, fact.name, fact.value)
+
+
+def _opinion_words(letter: CouncilLetter, item: AgendaItem) -> dict[str, str]:
+    outcome = queries.decisions().filter(item=item).first()
+    if outcome is None:
+        return {"resolution": ""}
+    words = {
+        "resolution": outcome.resolution,
+        "conclusion": _conclusion(letter, outcome),
+        "conditions": _with_plain_breaks(outcome.conditions),
+        "dissent": _with_plain_breaks(outcome.dissent),
+        "citation": "",
+    }
+    events = []
+    request = issued_request(letter.consultation_id)
+    if request is not None:
+        words["title"] = request.title
+        words["citation"] = Dispatch.objects.of(request.PAPER_KIND, request.pk).get().citation
+        events.append(f"{format_date(request.paper_day)}　諮問")
+    for heard in queries.items_of(letter.consultation).filter(outcome__is_undone=False):
+        result = heard.outcome.get_result_display()
+        if heard.meeting.lacked_quorum and heard != item:
+            result = "流会"
+        events.append(f"{format_date(heard.outcome.decided_on)}　{heard.meeting}（{result}）")
+    return words | {"course": "\n".join(events)}
+
+
+def _conclusion(letter: CouncilLetter, outcome: Outcome) -> str:
+    """The words for the minutes follow the layout's sentence, unless they only name the result."""
+    layout = sheets.layout_for(sheets.get(letter.sheet_code), letter, today=letter.paper_day)
+    sentence = str(layout.wording["phrases"][outcome.result])
+    if outcome.phrase == outcome.get_result_display():
+        return sentence
+    return f"{sentence}\n{outcome.phrase}"
+
+
+def _with_plain_breaks(text: str) -> str:
+    return "\n".join(text.splitlines())

@@ -1,0 +1,91 @@
+"""Validates what is entered for a 諮問書 or a 答申書."""
+
+from datetime import date
+
+from django import forms
+
+from common.validators import long_text
+from councils.keeping import UPLOADS
+from councils.letters.drafting import SECTIONS
+from councils.models import CouncilLetter
+from files.forms import CheckedFileField
+from organization.models import Department
+from organization.municipality import organ_name
+from web.forms import LockedForm, StepForm, day_box, text_box
+
+
+class OrganField(forms.ModelChoiceField):
+    """Offers the 実施機関 of a day, and the one that is chosen already. The empty choice is the head."""
+
+    def __init__(self, day: date, chosen: Department | None) -> None:
+        head = organ_name()
+        keys = [organ.pk for organ in Department.objects.as_of(day).filter(parent=None) if organ_name(organ) != head]
+        if chosen is not None:
+            keys.append(chosen.pk)
+        organs = Department.objects.filter(pk__in=keys)
+        super().__init__(organs, label="諮問する実施機関", required=False, empty_label=head, initial=chosen)
+
+    def label_from_instance(self, obj: Department) -> str:
+        return organ_name(obj)
+
+
+def _upload_field(kind: str) -> CheckedFileField:
+    help_text = "このシステムの外で作成した書類を使う場合のみ指定します。様式の代わりに、そのPDFを発出します。"
+    return CheckedFileField(label="別に作成したPDF", purpose=UPLOADS[kind], required=False, help_text=help_text)
+
+
+class DraftForm(StepForm):
+    def __init__(self, *, kind: str, organ: Department | None, day: date, **kwargs: object) -> None:
+        super().__init__(**kwargs)
+        self.fields["organ"] = OrganField(day, organ)
+        self.fields["upload"] = _upload_field(kind)
+        self.needed = self.needed | {"organ"}
+
+
+class LetterForm(LockedForm):
+    SECTIONS = (
+        ("宛名・発信者", ("organ", "addressee", "sender", "has_seal")),
+        ("別に作成したPDFの添付", ("upload", "removes_upload")),
+    )
+
+    document_number = forms.CharField(label="文書番号", max_length=60, required=False)
+    paper_day = day_box("書類の日付")
+    title = forms.CharField(label="件名", max_length=300)
+    question = text_box("諮問事項", validators=[long_text])
+    conclusion = text_box("結論", validators=[long_text])
+    conditions = text_box("付された条件", required=False, validators=[long_text])
+    reasons = text_box("理由", 6, required=False, validators=[long_text], help_text="空欄の項目は、印刷しません。")
+    dissent = text_box("反対の意見", 2, required=False, validators=[long_text])
+    ground = text_box("諮問の根拠", 2, required=False, validators=[long_text])
+    presenter = forms.CharField(label="担当課", max_length=200, required=False)
+    course = text_box("審議の経過", required=False, validators=[long_text])
+    addressee = forms.CharField(label="宛名", max_length=250, help_text="敬称は、様式から入ります。")
+    sender = forms.CharField(label="発信者", max_length=250)
+    has_seal = forms.BooleanField(label="公印を押す", required=False)
+
+    def __init__(self, *, letter: CouncilLetter, **kwargs: object) -> None:
+        super().__init__(**kwargs)
+        names = ["document_number", "paper_day", "title"]
+        if letter.upload is None:
+            names += [*SECTIONS[letter.kind], "addressee", "sender", "has_seal"]
+        self.fields = {name: self.fields[name] for name in [*names, "lock"]}
+        self.fields["organ"] = OrganField(letter.paper_day, letter.organ)
+        self.fields["upload"] = _upload_field(letter.kind)
+        self.needed = self.needed | {"organ"}
+        self.VALUES = [*names, "organ"]
+        if letter.upload is not None:
+            self.opens_all = True
+            self.fields["paper_day"].help_text = "PDFに記載された日付を入力します。"
+            self.fields["upload"].help_text = f"未選択の場合は、「{letter.upload.name}」のままです。"
+            self.fields["removes_upload"] = forms.BooleanField(label="添付を削除し、様式で作成する", required=False)
+
+
+class ConfirmationForm(StepForm):
+    confirmed_on = day_box("会長が確認した日")
+    confirmed_by = forms.CharField(
+        label="確認した者", max_length=250, help_text="職務を代理する委員が確認したときは、書き換えます。"
+    )
+
+
+class IssueForm(StepForm):
+    allow_missing = forms.BooleanField(label="外字・未対応文字を〓で印刷する", required=False)

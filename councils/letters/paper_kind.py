@@ -1,0 +1,80 @@
+"""Declares the 諮問書 and the 答申書 as outgoing papers."""
+
+from collections.abc import Collection, Iterator
+from datetime import date
+
+from councils.letters import drafting, queries
+from councils.letters.services import drafts, issues
+from councils.models import CouncilLetter
+from dispatches.kinds import COUNCIL, Description, LayoutUse, Options, PaperKind, finished_page
+from dispatches.models import Dispatch, Way
+from dispatches.omissions import sheet_use
+from dispatches.services.rows import of_draft
+from history.facts import ChangedFact, Fact
+from history.writing import Actor
+from organization import rules
+from organization.municipality import organ_name
+from printing import sheets
+
+
+class CouncilLetters(PaperKind):
+    code = CouncilLetter.PAPER_KIND
+    label = "諮問書・答申書"
+    model = CouncilLetter
+    desk = COUNCIL
+    action = issues.ACTION
+    route = "view_councilletter"
+    read_action = "view_councilletter"
+    ways = (Way.VISIT, Way.MEETING, Way.MAIL, Way.LETTER, Way.OTHER)
+    can_be_corrected = True
+    is_dated_at_issue = True
+
+    def describe(self, row: CouncilLetter, options: Options) -> Description:
+        """The secretariat issues an opinion, whichever 実施機関 has asked."""
+        organ = None if row.is_opinion else row.organ
+        title = f"{row.consultation.body.short_name}　{row}"
+        return Description(title, organ_name(organ), row.paper_day, row.document_number)
+
+    def page(self, row: CouncilLetter, options: Options) -> str:
+        return finished_page(row.sheet_code, row, row.paper_day)
+
+    def layout_use(self, row: CouncilLetter, options: Options) -> LayoutUse | None:
+        if not row.is_draft:
+            return None
+        sheet = sheets.get(row.sheet_code)
+        layout = sheets.layout_for(sheet, row, today=row.paper_day)
+        return sheet_use(layout.as_mapping(), row.paper_day, lambda: sheet.values(row))
+
+    def facts(self, row: CouncilLetter) -> list[Fact]:
+        return drafting.facts_of(row)
+
+    def take_facts(self, row: CouncilLetter, on: date, actor: Actor) -> None:
+        drafts.take_facts(row, of_draft(self, row).made_from, actor)
+
+    def changes_since_issue(self, row: CouncilLetter) -> list[ChangedFact]:
+        return [ChangedFact("審議の結果または諮問番号")] if self.marks([row.pk]) else []
+
+    def set_day(self, row: CouncilLetter, day: date) -> None:
+        """An attached PDF bears its own date."""
+        if row.upload is None:
+            row.paper_day = day
+
+    def require_ready(self, row: CouncilLetter, options: Options, on: date, actor: Actor) -> None:
+        rules.require(actor, self.action, row)
+        issues.require_ready(row)
+
+    def cautions(self, row: CouncilLetter) -> Iterator[str]:
+        if row.upload_id:
+            yield "別に作成したPDFを発出します。PDFを開いて、内容を確認してください。"
+
+    def case_began_on(self, row: CouncilLetter) -> date:
+        return row.item.meeting.held_on if row.is_opinion else date.min
+
+    def draft_correction(self, row: CouncilLetter, sentence: str, on: date, actor: Actor) -> CouncilLetter:
+        return drafts.draft_correction(row, sentence, on, actor)
+
+    def follow_cancellation(self, dispatch: Dispatch, on: date, actor: Actor) -> None:
+        issues.pass_on(self.get(dispatch.row), "は、取り消されました。", on, actor)
+
+    def marks(self, keys: Collection[int]) -> dict[int, str]:
+        return dict.fromkeys(queries.outdated().filter(pk__in=keys).values_list("pk", flat=True), "要訂正")

@@ -1,0 +1,77 @@
+"""Finds the letters that are owed, outdated or public, always from the meetings' present rows."""
+
+from datetime import timedelta
+
+from django.db.models import Case, Exists, F, OuterRef, Q, QuerySet, TextField, Value, When
+from django.db.models.functions import Concat
+
+from councils.agenda.lawful import APPEAL_GROUND
+from councils.models import AgendaItem, Consultation, CouncilLetter, LetterKind, MeetingStatus, Outcome, Result
+from councils.models.votes import APPROVALS
+from dispatches.models import Dispatch, Status
+from files.gate.queries import HELD, clearance_of
+
+# A result that is entered later than this after its meeting records the past, and raises no task.
+RECENT = timedelta(days=90)
+DECISIONS = [*APPROVALS, Result.REJECTED]
+
+
+def has_letters(item: AgendaItem) -> bool:
+    """An appeal's 諮問書 and 答申書 name a person, so they stay with its request."""
+    if item.consultation is None:
+        return False
+    return item.consultation.ground != APPEAL_GROUND and not item.meeting.body.omits_letters
+
+
+def items_of(consultation: Consultation) -> QuerySet[AgendaItem]:
+    items = AgendaItem.objects.filter(consultation=consultation, is_removed=False)
+    return items.select_related("meeting__body", "outcome").order_by("meeting__held_on", "pk")
+
+
+def decisions() -> QuerySet:
+    """Return the results that an opinion can state, each with all its words as `resolution`."""
+    label = Case(*(When(result=result, then=Value(result.label)) for result in DECISIONS))
+    gap = Value("\n")
+    words = Concat(label, gap, "phrase", gap, "conditions", gap, "dissent", output_field=TextField())
+    return Outcome.objects.filter(is_undone=False, result__in=DECISIONS).annotate(resolution=words)
+
+
+def owed_opinions() -> QuerySet[Outcome]:
+    """Return the results whose opinion nobody has begun."""
+    begun = CouncilLetter.objects.current().filter(kind=LetterKind.OPINION)
+    outcomes = Outcome.objects.filter(expects_opinion=True, is_undone=False, result__in=DECISIONS)
+    return outcomes.filter(item__meeting__body__omits_letters=False, item__consultation__isnull=False).exclude(
+        item__consultation__in=begun.values("consultation")
+    )
+
+
+def _is_up_to_date() -> Q:
+    same_result = Exists(decisions().filter(item=OuterRef("item"), resolution=OuterRef("resolution")))
+    return Q(Q(kind=LetterKind.CONSULTATION) | same_result, consultation_number=F("consultation__number"))
+
+
+def outdated() -> QuerySet[CouncilLetter]:
+    """Return the letters in force whose result or 諮問番号 has been undone or corrected."""
+    return CouncilLetter.objects.in_force().filter(~_is_up_to_date())
+
+
+def closed_items() -> QuerySet[AgendaItem]:
+    return AgendaItem.objects.filter(Q(is_public=False) | Q(meeting__is_public=False), is_removed=False)
+
+
+def _fit_for_the_public() -> QuerySet[CouncilLetter]:
+    """An opinion tells of all its meetings, so one closed session keeps it back."""
+    was_closed = Exists(closed_items().filter(consultation=OuterRef("consultation")))
+    return CouncilLetter.objects.in_force().filter(_is_up_to_date(), ~was_closed, kind=LetterKind.OPINION)
+
+
+def publishable() -> QuerySet[CouncilLetter]:
+    sent = Dispatch.objects.filter(kind=CouncilLetter.PAPER_KIND, status=Status.SENT)
+    return _fit_for_the_public().filter(pk__in=sent.values("row"), item__meeting__status=MeetingStatus.CLOSED)
+
+
+def published() -> QuerySet:
+    """Return what residents can read now, the newest first, each with the gate's `clearance` of its upload."""
+    letters = _fit_for_the_public().filter(publication__withheld_reason="")
+    cleared = letters.annotate(clearance=clearance_of("upload__")).filter(Q(clearance=None) | ~Q(clearance=HELD))
+    return cleared.select_related("publication", "upload").order_by("-paper_day", "-pk")

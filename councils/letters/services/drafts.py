@@ -1,0 +1,170 @@
+"""Drafts and edits a letter, and records that the chair has confirmed an opinion."""
+
+from collections.abc import Mapping
+from datetime import date
+
+from django.core.exceptions import ValidationError
+from django.db import transaction
+
+from common.wareki import format_date
+from councils.keeping import UPLOADS
+from councils.letters import drafting, obstacles, queries
+from councils.meetings.locks import locked_meeting
+from councils.models import AgendaItem, CouncilLetter, LetterKind
+from dispatches import kinds
+from dispatches.models import Dispatch
+from dispatches.services import approvals, issues
+from files import services as files
+from files.forms import Upload
+from history.errors import DomainError
+from history.facts import Snapshot, require_unchanged
+from history.writing import Actor
+from organization import rules
+from organization.locks import locked
+from organization.models import Department
+
+DRAFT_ACTIONS: dict[str, str] = {
+    LetterKind.CONSULTATION: "draft_consultation_letter",
+    LetterKind.OPINION: "draft_opinion",
+}
+_EDIT = "edit_council_letter"
+_KIND = CouncilLetter.PAPER_KIND
+
+
+@transaction.atomic
+def draft_council_letter(
+    item: AgendaItem, *, kind: str, organ: Department | None, on: date, actor: Actor, upload: Upload | None = None
+) -> CouncilLetter:
+    """Draft the letter of the item's 諮問. A second click gives the same draft. Raises DomainError."""
+    action = DRAFT_ACTIONS[kind]
+    locked_meeting(item.meeting, actor, action)
+    item = AgendaItem.objects.get(pk=item.pk)
+    if obstacle := obstacles.to_drafting(item, kind):
+        raise DomainError(obstacle)
+    existing = CouncilLetter.objects.current().filter(consultation__items=item, kind=kind).last()
+    if existing is not None:
+        if existing.is_draft and existing.organ == organ and upload is None:
+            return existing
+        raise DomainError(f"{existing}は、既にあります。会議のページから開き、編集または訂正してください。")
+    letter = CouncilLetter(kind=kind, consultation_id=item.consultation_id, item=item, organ=organ, paper_day=on)
+    drafting.fill(letter, {})
+    _attach(letter, upload, actor)
+    letter.store_as(actor, action=action)
+    approvals.note_facts(_KIND, letter, actor=actor, action=action)
+    return letter
+
+
+def draft_correction(old: CouncilLetter, sentence: str, on: date, actor: Actor) -> CouncilLetter:
+    """Draft a letter of today with the words of `old` and the present facts."""
+    action = DRAFT_ACTIONS[old.kind]
+    rules.require_action(actor, action)
+    if obstacle := obstacles.missing_source(old):
+        raise DomainError(obstacle)
+    names = ("kind", "consultation", "consultation_number", "item", "organ", "has_seal")
+    copied = {name: getattr(old, name) for name in names} | _content(old)
+    letter = CouncilLetter(**copied, paper_day=on, correction_note=sentence)
+    if queries.outdated().filter(pk=old.pk).exists():
+        letter.upload = None  # it states what no longer holds
+    drafting.fill(letter, Dispatch.objects.of(_KIND, old.pk).get().made_from)
+    letter.store_as(actor, action=action)
+    approvals.note_facts(_KIND, letter, actor=actor, action=action)
+    return letter
+
+
+@transaction.atomic
+def edit_council_letter(
+    letter: CouncilLetter,
+    *,
+    values: Mapping[str, object],
+    lock: int,
+    actor: Actor,
+    upload: Upload | None = None,
+    removes_upload: bool = False,
+) -> CouncilLetter:
+    """Save `values` by field name. Other words need the chair's confirmation again. Raises StaleEdit."""
+    letter = locked(letter, actor, _EDIT)
+    letter.check_lock(lock)
+    before = _content(letter)
+    for name, value in values.items():
+        setattr(letter, name, value)
+    if removes_upload:
+        letter.upload = None
+    _attach(letter, upload, actor)
+    decided_on = letter.item.meeting.held_on
+    if letter.is_opinion and letter.paper_day < decided_on:
+        raise ValidationError({"paper_day": f"会議の日（{format_date(decided_on)}）以後の日にしてください。"})
+    if _content(letter) != before:
+        _clear_confirmation(letter)
+    letter.store_as(actor, action=_EDIT)
+    approvals.void(_KIND, letter, actor=actor, action=_EDIT)
+    return letter
+
+
+def take_facts(letter: CouncilLetter, made_from: Snapshot, actor: Actor) -> None:
+    """Bring a locked draft up to date."""
+    if obstacle := obstacles.missing_source(letter):
+        raise DomainError(obstacle)
+    letter.check_lock(letter.lock)  # whoever has it open sees that it changed
+    drafting.fill(letter, made_from)
+    _clear_confirmation(letter)
+    letter.store_as(actor, action=_EDIT)
+
+
+@transaction.atomic
+def confirm_opinion(
+    letter: CouncilLetter, *, confirmed_on: date, confirmed_by: str, on: date, actor: Actor
+) -> CouncilLetter:
+    """Record the chair's confirmation of the present words. Raises DomainError, FactsChanged, ValidationError."""
+    letter = locked(letter, actor, "confirm_opinion")
+    if not letter.is_opinion:
+        raise DomainError("会長の確認を記録するのは、答申書のみです。")
+    require_finished(letter)
+    first = letter.item.meeting.held_on
+    if not first <= confirmed_on <= on:
+        raise ValidationError({"confirmed_on": f"会議の日（{format_date(first)}）から本日までの日にしてください。"})
+    if letter.upload is None:
+        letter.paper_day = max(letter.paper_day, confirmed_on)
+    letter.check_lock(letter.lock)
+    return letter.store_as(actor, action="confirm_opinion", confirmed_on=confirmed_on, confirmed_by=confirmed_by)
+
+
+@transaction.atomic
+def undo_opinion_confirmation(letter: CouncilLetter, *, reason: str, actor: Actor) -> CouncilLetter:
+    """Take back a confirmation that was not given, with the 決裁 that rests on it."""
+    action = "undo_opinion_confirmation"
+    letter = locked(letter, actor, action)
+    if letter.confirmed_on is None:
+        raise DomainError("会長の確認は、記録されていません。")
+    _clear_confirmation(letter)
+    letter.store_as(actor, action=action, reason=reason)
+    approvals.void(_KIND, letter, actor=actor, action="withdraw_dispatch")
+    return letter
+
+
+@transaction.atomic
+def drop_council_letter(letter: CouncilLetter, *, reason: str, actor: Actor) -> CouncilLetter:
+    letter = locked(letter, actor, "drop_council_letter")
+    issues.drop(letter, actor=actor, action="drop_council_letter", reason=reason)
+    return letter
+
+
+def require_finished(letter: CouncilLetter) -> None:
+    """Raise DomainError unless the draft is complete and has the present facts."""
+    if obstacle := obstacles.missing_source(letter) or obstacles.unfinished_text(letter):
+        raise DomainError(obstacle)
+    require_unchanged(approvals.Standing.of(kinds.get(_KIND), letter).changes)
+
+
+def _content(letter: CouncilLetter) -> dict[str, object]:
+    names = ("addressee", "sender", "title", "citation", "resolution", "upload", *drafting.SECTIONS[letter.kind])
+    return {name: getattr(letter, name) for name in names}
+
+
+def _attach(letter: CouncilLetter, upload: Upload | None, actor: Actor) -> None:
+    if upload is not None:
+        letter.upload = files.store(upload.name, upload.content, actor=actor, purpose=UPLOADS[letter.kind])
+
+
+def _clear_confirmation(letter: CouncilLetter) -> None:
+    letter.confirmed_on = None
+    letter.confirmed_by = ""

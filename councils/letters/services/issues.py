@@ -1,0 +1,81 @@
+"""Issues a letter, and brings it to the meeting's papers and to the departments."""
+
+from datetime import date
+
+from django.db import transaction
+
+from common.wareki import format_date
+from councils.keeping import LETTERS
+from councils.letters import drafting, queries
+from councils.letters.services.drafts import require_finished
+from councils.letters.services.meeting_papers import join_papers
+from councils.models import CouncilLetter
+from dispatches.papers import PaperStatus
+from dispatches.services.issues import NO_PARTICULARS, Particulars, issue
+from files import services as files
+from files.gate.services import require_cleared
+from history.errors import DomainError
+from history.writing import Actor
+from notices.services import tell
+from organization.charge_holders import SECTION_STAFF, holders
+from organization.locks import locked
+from organization.models import Role
+from printing import output, sheets
+
+ACTION = "issue_council_letter"
+
+
+@transaction.atomic
+def issue_council_letter(
+    letter: CouncilLetter,
+    *,
+    on: date,
+    actor: Actor,
+    allow_missing: bool = False,
+    particulars: Particulars = NO_PARTICULARS,
+) -> CouncilLetter:
+    """Keep its PDF, which never changes again. Raises DomainError, NotApproved, FileHeld, MissingGlyphs."""
+    letter = locked(letter, actor, ACTION)
+    require_ready(letter)
+    if letter.paper_day > on:
+        raise DomainError(
+            f"書類の日付（{format_date(letter.paper_day)}）より前には、発出できません。本日発出するときは、日付を編集してください。"
+        )
+    with issue(
+        letter.PAPER_KIND, letter, issued_on=letter.paper_day, on=on, actor=actor, particulars=particulars
+    ) as dispatch:
+        letter.status = PaperStatus.ISSUED
+        letter.issued_on = dispatch.issued_on
+        letter.file = letter.upload
+        if letter.file is None:
+            pdf = output.print_rows(sheets.get(letter.sheet_code), [letter], today=on, allow_missing=allow_missing)
+            letter.file = files.store(f"{letter}.pdf", pdf, actor=actor, purpose=LETTERS)
+        letter.store_as(actor, action=ACTION)
+    pass_on(letter, "が発出されました。", on, actor)
+    return letter
+
+
+def require_ready(letter: CouncilLetter) -> None:
+    """Raise what keeps a draft from its 決裁 and its issue."""
+    require_finished(letter)
+    if letter.is_opinion and letter.confirmed_on is None:
+        raise DomainError(
+            "会長の確認が記録されていません。先に、答申書のページで「会長の確認を記録」を押してください。"
+        )
+    if letter.upload is not None:
+        require_cleared(letter.upload)
+
+
+def pass_on(letter: CouncilLetter, words: str, on: date, actor: Actor) -> None:
+    """Follow an issue or a cancellation. The office hears of an opinion in place of a 課 without an account."""
+    if not letter.is_opinion:
+        for item in queries.items_of(letter.consultation):
+            join_papers(item, actor=actor)
+        return
+    office = holders([Role.OFFICE], on)
+    readers = set()
+    for department in drafting.departments_of(letter.item):
+        readers.update(holders([*SECTION_STAFF, Role.OFFICE], on, department) or office)
+    for user in readers or office:
+        if user.pk != actor.pk:
+            tell(user, f"{letter.item.meeting}の{letter}{words}", letter.get_absolute_url())

@@ -1,0 +1,41 @@
+"""Records whether an issued opinion is published."""
+
+from datetime import date
+
+from django.db import transaction
+
+from councils.letters import obstacles
+from councils.models import CouncilLetter, OpinionPublication
+from files.gate.services import require_cleared
+from history.errors import DomainError, ReasonRequired
+from history.writing import Actor
+from organization import rules
+from organization.locks import locked
+
+
+@transaction.atomic
+def publish_opinion(letter: CouncilLetter, *, on: date, actor: Actor) -> OpinionPublication:
+    """An opinion that is published again keeps its address and its first day. Raises DomainError, FileHeld."""
+    letter = locked(letter, actor, "publish_opinion")
+    if obstacle := obstacles.to_publication(letter):
+        raise DomainError(obstacle)
+    if letter.upload is not None:
+        require_cleared(letter.upload)
+    publication = _publication_of(letter)
+    publication.published_on = publication.published_on or on
+    return publication.store_as(actor, action="publish_opinion", withheld_reason="")
+
+
+@transaction.atomic
+def withhold_opinion(letter: CouncilLetter, *, reason: str, actor: Actor) -> OpinionPublication:
+    """Decide against its publication, or end it. Raises DomainError, ReasonRequired."""
+    letter = locked(letter, actor, "withhold_opinion")
+    if not letter.is_opinion:
+        raise DomainError(obstacles.to_publication(letter))
+    if not reason.strip():
+        raise ReasonRequired(rules.RULES["withhold_opinion"].label)
+    return _publication_of(letter).store_as(actor, action="withhold_opinion", reason=reason, withheld_reason=reason)
+
+
+def _publication_of(letter: CouncilLetter) -> OpinionPublication:
+    return OpinionPublication.objects.filter(letter=letter).first() or OpinionPublication(letter=letter)

@@ -1,0 +1,135 @@
+"""Prints the 諮問書 and the 答申書 (print_sheet codes `council-consultation` and `council-opinion`)."""
+
+from collections.abc import Mapping
+
+from django.db.models import Q
+from django.urls import reverse
+
+from common.wareki import format_date
+from councils.agenda.agenda import fullwidth
+from councils.letters.drafting import SECTIONS
+from councils.models import CouncilLetter, LetterKind
+from dispatches.papers import PaperStatus
+from files.gate.services import outgoing_content
+from files.services import content_of
+from printing import output
+from printing.letterhead import NO_SEAL, SEAL
+from printing.prose.cleaning import clean
+from printing.prose.setting import pieces
+from printing.sheets import Issued, Layout, Sheet, Values, register
+
+_PLACES = {"addressee": "宛名", "title": "件名", "consultation": "諮問番号", "citation": "諮問書の日付と文書番号"}
+_PART_LABELS = {
+    "subject": "件名",
+    "notes": "記書きの見出し",
+    "cited_lead": "本文（諮問書があるとき）",
+    "approved": "結論の初期値（原案どおり承認）",
+    "by_majority": "結論の初期値（賛成多数で承認）",
+    "conditional": "結論の初期値（条件付承認）",
+    "rejected": "結論の初期値（不承認）",
+}
+
+
+def values(letter: CouncilLetter) -> Values:
+    """A letter that was written elsewhere gives only a cover, which leads its approver to the PDF."""
+    shared: dict[str, object] = {
+        "mark": "" if letter.status == PaperStatus.ISSUED else letter.get_status_display(),
+        "number": letter.document_number,
+        "day": format_date(letter.paper_day),
+        "title": letter.title,
+        "consultation": f"諮問第{fullwidth(letter.consultation_number)}号",
+        "correction_note": letter.correction_note,
+    }
+    if letter.upload is not None:
+        return shared | {
+            "upload_name": letter.upload.name,
+            "upload_url": reverse("download_file", args=[letter.upload_id]),
+        }
+    texts = {name: getattr(letter, name) for name in ("addressee", "sender", "citation", *SECTIONS[letter.kind])}
+    return shared | texts | {"seal": SEAL if letter.has_seal else NO_SEAL}
+
+
+def context(values: Values, layout: Layout, baseline: object = None) -> dict[str, object]:
+    phrases = layout["wording"]["phrases"]
+    places = {name: values.get(name, "") for name in _PLACES}
+    # Both are filled, so that the layout's page finds a wrong placeholder in either.
+    lead = phrases["lead"].format(**places)
+    cited_lead = phrases.get("cited_lead", "").format(**places)
+    if places["citation"] and cited_lead:
+        lead = cited_lead
+    filled = [name for name in _sections_of(layout) if values.get(name, "").strip()]
+    return {
+        **values,
+        "sheet": layout,
+        "head": {
+            "number": values.get("number", ""),
+            "day": values.get("day", ""),
+            "to_name": phrases["to"].format(**places),
+            "issuer": values.get("sender", ""),
+            "seal": values.get("seal", ""),
+        },
+        "subject": phrases["subject"].format(**places),
+        "lead": lead,
+        "notes": phrases["notes"],
+        "sections": [
+            {
+                "heading": f"{fullwidth(number)}　{layout['wording']['headings'][name]}",
+                "pieces": pieces(clean(values[name])),
+            }
+            for number, name in enumerate(filled, 1)
+        ],
+    }
+
+
+def stored_pdf(letter: CouncilLetter, allow_missing: bool = False) -> bytes | None:
+    """Return the PDF that was issued or attached. An attached one passes the gate."""
+    if letter.upload is not None:
+        return outgoing_content(letter.upload)
+    if letter.file is not None:
+        return content_of(letter.file)
+    return None
+
+
+def _sections_of(layout: Layout) -> tuple[str, ...]:
+    return SECTIONS[layout["code"].removeprefix("council-")]
+
+
+def _placeholders(layout: Layout) -> Mapping[str, str]:
+    if "cited_lead" in layout["wording"]["phrases"]:
+        return _PLACES
+    return {name: label for name, label in _PLACES.items() if name != "citation"}
+
+
+def _sample(layout: Layout) -> Values:
+    texts = dict.fromkeys(_sections_of(layout), "（見本の文）")
+    return texts | {
+        "number": "見本第2号",
+        "day": "令和○年○月○日",
+        "addressee": "（見本の宛名）",
+        "sender": "（見本の発信者）",
+        "seal": NO_SEAL,
+        "title": "見本の指針の改定について",
+        "consultation": "諮問第１号",
+        "citation": "令和○年○月○日付け見本第1号",
+        "conclusion": layout["wording"]["phrases"].get("conditional", ""),
+    }
+
+
+def register_letters() -> None:
+    for kind in LetterKind:
+        sheet = Sheet(
+            code=f"council-{kind}",
+            title=f"審議会の{kind.label}",
+            template="councils/_sheet_letter.html",
+            queryset=CouncilLetter.objects.standing().filter(kind=kind).select_related("upload").all,
+            values=values,
+            context=context,
+            form_date=lambda letter: letter.paper_day,
+            label=str,
+            issued=Issued(CouncilLetter, Q(status=PaperStatus.ISSUED)),
+            sample=_sample,
+            placeholders=_placeholders,
+            part_labels=_PART_LABELS,
+        )
+        register(sheet)
+        output.serve_issued(sheet.code, stored_pdf)

@@ -1,0 +1,171 @@
+"""Lists the steps of one letter, and the step that each letter is among those of its meeting."""
+
+from collections.abc import Sequence
+from dataclasses import replace
+from datetime import date
+
+from django.urls import reverse
+
+from common.publication import pending_note
+from common.wareki import format_date
+from councils.agenda.agenda import Line
+from councils.letters import obstacles, queries
+from councils.letters.services.drafts import DRAFT_ACTIONS
+from councils.models import CouncilLetter, LetterKind, MeetingStatus
+from dispatches import kinds
+from dispatches.models import Status
+from dispatches.services.approvals import Standing
+from dispatches.steps import UNDER_WAY, paper_step, request_step
+from files.gate.queries import flagged
+from history.facts import REFRESH, summary
+from web.steps import Button, Link, Step
+
+
+def letter_steps(letter: CouncilLetter) -> list[Step]:
+    """Return the steps as the secretariat sees them. A letter that no longer counts has none."""
+    if letter.stage in (Status.DROPPED, Status.REPLACED, Status.CANCELLED):
+        return []
+    steps = [_writing(letter)]
+    if letter.is_opinion:
+        steps.append(_confirmation(letter, is_next=steps[0].done))
+    steps.append(_issue(letter, is_next=all(step.done for step in steps)))
+    if letter.is_opinion:
+        steps.append(_publication(letter))
+    return steps
+
+
+def _url(route: str, letter: CouncilLetter) -> str:
+    return reverse(route, args=[letter.pk])
+
+
+def _writing(letter: CouncilLetter) -> Step:
+    step = Step(f"{letter.get_kind_display()}の作成")
+    if not letter.is_draft:
+        if not queries.outdated().filter(pk=letter.pk).exists():
+            return replace(step, done=True)
+        button = Button("訂正の書類を作成", reverse("correct_dispatch", args=[letter.dispatch_key]), post=True)
+        if obstacles.missing_source(letter):
+            button = Button("会議の結果を確認", letter.item.meeting.get_absolute_url())
+        return Step(f"{letter.get_kind_display()}の訂正", note=obstacles.OUTDATED, button=button)
+    if obstacle := obstacles.missing_source(letter):
+        button = Button("会議を表示", letter.item.meeting.get_absolute_url())
+        return replace(step, note=f"{obstacle}不要になった下書きは、取りやめます。", button=button)
+    if changes := Standing.of(kinds.get(letter.PAPER_KIND), letter).changes:
+        return replace(step, note=f"{summary(changes)}「{REFRESH}」を押してください。")
+    if obstacle := obstacles.unfinished_text(letter):
+        return replace(step, note=obstacle, button=Button("未記入の箇所を入力", _url("edit_council_letter", letter)))
+    for upload in flagged([letter.upload]):
+        if upload.inspection.is_held:
+            button = Button("検査の結果を確認", f"{upload.url}?next={letter.get_absolute_url()}")
+            return replace(step, note=upload.summary, button=button)
+    return replace(step, done=True)
+
+
+def _confirmation(letter: CouncilLetter, *, is_next: bool) -> Step:
+    step = Step("会長の確認", note="下書きをPDFまたはWordで会長に示し、確認を受けます。")
+    if letter.confirmed_on:
+        return replace(step, done=True, note=f"{format_date(letter.confirmed_on)}　{letter.confirmed_by}")
+    if is_next:
+        return replace(step, button=Button("会長の確認を記録", _url("confirm_opinion", letter)))
+    return step
+
+
+def _issue(letter: CouncilLetter, *, is_next: bool) -> Step:
+    step = Step("発出・送付")
+    name = letter.get_kind_display()
+    url = _url("issue_council_letter", letter)
+    if letter.stage == Status.SENT:
+        return replace(step, done=True, note=f"{format_date(letter.sent_on)}送付")
+    if not is_next:
+        return step
+    if letter.stage in UNDER_WAY:
+        page = url if letter.is_draft else letter.get_absolute_url()
+        return paper_step(step, letter.stage, letter.dispatch_key, paper=name, url=page, issue_url=url)
+    note = (
+        "発出すると、担当課にお知らせが届きます。"
+        if letter.is_opinion
+        else "発出すると、閉会前の会議の資料に入ります。"
+    )
+    step = replace(step, note=note, button=Button(f"{name}を発出", url))
+    standing = Standing.of(kinds.get(letter.PAPER_KIND), letter)
+    if standing.may_submit and not standing.may_record:
+        return request_step(step, url)
+    return step
+
+
+def _publication(letter: CouncilLetter) -> Step:
+    step = Step("答申書の公開")
+    publication = getattr(letter, "publication", None)
+    withhold = _url("withhold_opinion", letter)
+    if publication and queries.published().filter(pk=letter.pk).exists():
+        note = f"{format_date(publication.published_on)}公開{pending_note('public_opinion', publication.key)}"
+        return replace(step, done=True, note=note)
+    if obstacle := obstacles.to_publication(letter):
+        is_closed = queries.closed_items().filter(consultation=letter.consultation).exists()
+        return replace(step, unneeded=is_closed, note=obstacle)
+    step = replace(step, button=Button("確認して公開", _url("publish_opinion", letter)))
+    if publication and publication.withheld_reason:
+        return replace(step, optional=True, note=f"公開しない理由：{publication.withheld_reason}")
+    return replace(step, note="会議要録と並べて公開します。", links=[Link("公開しない", withhold)])
+
+
+class MeetingLetters:
+    """Gives a meeting its steps for the letters, with the same few queries for an agenda of any length."""
+
+    def __init__(self, lines: Sequence[Line], today: date, *, may_write: bool) -> None:
+        self.lines = [line for line in lines if line.item.consultation_id]
+        self.today = today
+        self.may_write = may_write
+        rows = CouncilLetter.objects.current().filter(
+            consultation__in=[line.item.consultation_id for line in self.lines]
+        )
+        letters = list(rows.with_dispatch())
+        self.issued = [letter for letter in letters if not letter.is_draft]
+        # A correction's draft comes after the letter that it is to replace, and takes its place here.
+        shown = letters if may_write else self.issued
+        self.letters = {(letter.consultation_id, letter.kind): letter for letter in shown}
+        keys = [letter.pk for letter in self.issued]
+        self.outdated = set(queries.outdated().filter(pk__in=keys))
+        self.to_publish = set(queries.publishable().filter(pk__in=keys, publication=None))
+
+    def steps(self, kind: LetterKind) -> list[Step]:
+        steps = []
+        for line in self.lines:
+            if kind == LetterKind.OPINION and not (line.outcome and line.outcome.result in queries.DECISIONS):
+                continue
+            step = Step(f"{kind.label}（{line.item.consultation}）")
+            letter = self.letters.get((line.item.consultation_id, kind))
+            if letter is not None:
+                steps.append(self._begun(step, letter))
+            elif queries.has_letters(line.item):
+                steps.append(self._to_begin(step, line, kind))
+        if self.may_write:
+            return steps
+        return [replace(step, button=None) for step in steps]
+
+    def _to_begin(self, step: Step, line: Line, kind: LetterKind) -> Step:
+        meeting = line.item.meeting
+        button = Button(f"{kind.label}を作成", reverse(DRAFT_ACTIONS[kind], args=[line.item.pk]))
+        if kind == LetterKind.OPINION and line.outcome and line.outcome.expects_opinion:
+            return replace(step, note="審議の結果と条件から作成します。", button=button)
+        if kind == LetterKind.CONSULTATION and meeting.status != MeetingStatus.CLOSED:
+            has_begun = meeting.status == MeetingStatus.OPEN or meeting.held_on < self.today
+            return replace(step, optional=has_begun, note="議題から作成し、資料に加えます。", button=button)
+        links = [Link(button.label, button.url)] if self.may_write else []
+        return replace(step, unneeded=True, note="このシステムでは作成していません。", links=links)
+
+    def _begun(self, step: Step, letter: CouncilLetter) -> Step:
+        name = letter.get_kind_display()
+        page = letter.get_absolute_url()
+        if letter in self.outdated:
+            return replace(step, note=obstacles.OUTDATED, button=Button(f"{name}を確認", page))
+        if letter.stage in UNDER_WAY:
+            issue_url = _url("issue_council_letter", letter)
+            return paper_step(step, letter.stage, letter.dispatch_key, paper=name, url=page, issue_url=issue_url)
+        if letter.is_draft:
+            return replace(step, note="下書きがあります。", button=Button(f"{name}の下書きを表示", page))
+        if letter in self.to_publish:
+            return replace(
+                step, note="送付済みです。", button=Button("答申書を確認して公開", _url("publish_opinion", letter))
+            )
+        return replace(step, done=True, note=f"{format_date(letter.issued_on)}発出", links=[Link(name, page)])

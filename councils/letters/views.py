@@ -1,0 +1,187 @@
+"""Serves the pages of a 諮問書 or a 答申書."""
+
+from datetime import date
+from functools import cached_property
+
+from django.forms import BaseForm
+from django.http import HttpResponse
+from django.shortcuts import render
+from django.urls import reverse
+from django.views.decorators.http import require_GET
+
+from common.publication import pending_note
+from common.views import go_to
+from councils.letters import drafting, forms, obstacles, queries
+from councils.letters.services import drafts, issues, publication
+from councils.letters.steps import letter_steps
+from councils.meetings.views.steps import MeetingFormView, MeetingPartMixin
+from councils.models import AgendaItem, CouncilLetter, LetterKind, OpinionPublication
+from dispatches import kinds
+from dispatches.services.approvals import Standing
+from dispatches.views.mixins import IssueMixin
+from files.gate.queries import flagged
+from organization import rules
+from organization.http import SignedInRequest
+from printing import sheets
+from web.editing import ServiceFormView
+from web.forms import ReasonForm
+from web.refusals import refuse_output
+from web.sheets import sheet_html, sheet_pdf
+from web.word import sheet_word
+
+_LETTERS = CouncilLetter.objects.select_related("consultation__body", "item__meeting__body", "upload", "publication")
+_ACTIONS = ["edit_council_letter", "drop_council_letter", "undo_opinion_confirmation", "withhold_opinion"]
+
+
+@require_GET
+def view_councilletter(request: SignedInRequest, pk: int) -> HttpResponse:
+    letter = rules.find(_LETTERS.with_dispatch(), request.user, "view_councilletter", pk=pk)
+    context = {
+        "letter": letter,
+        "meeting": letter.item.meeting,
+        "layout": sheets.layout_on(letter.sheet_code, letter.paper_day),
+        "fragment": sheet_html(letter.sheet_code, letter),
+        "mark": kinds.get(letter.PAPER_KIND).marks([pk]).get(pk, ""),
+        "is_online": queries.published().filter(pk=pk).exists(),
+        "may": rules.allowed(request.user, _ACTIONS, letter),
+    }
+    if rules.may(request.user, issues.ACTION):
+        context |= {"steps": letter_steps(letter), "flagged_files": flagged([letter.upload])}
+    return render(request, "councils/letter.html", context)
+
+
+@require_GET
+def print_council_letter(request: SignedInRequest, pk: int) -> HttpResponse:
+    letter = rules.find(_LETTERS, request.user, "print_council_letter", pk=pk)
+    return _refusal(request, letter) or sheet_pdf(request, letter.sheet_code, letter, f"{letter.sheet_code}-{pk}")
+
+
+@require_GET
+def export_council_letter(request: SignedInRequest, pk: int) -> HttpResponse:
+    letter = rules.find(_LETTERS, request.user, "export_council_letter", pk=pk)
+    if letter.upload is not None:
+        return go_to(request, "print_council_letter", pk=pk)
+    return _refusal(request, letter) or sheet_word(letter.sheet_code, letter, str(letter))
+
+
+def _refusal(request: SignedInRequest, letter: CouncilLetter) -> HttpResponse | None:
+    changes = Standing.of(kinds.get(letter.PAPER_KIND), letter).changes
+    return refuse_output(request, changes, letter.get_absolute_url())
+
+
+class DraftConsultationLetterView(MeetingPartMixin, MeetingFormView):
+    kind = LetterKind.CONSULTATION
+    queryset = AgendaItem.objects.select_related("meeting__body", "consultation")
+    form_class = forms.DraftForm
+    heading = "諮問書の作成"
+    explanation = "「{object}」の件名、諮問番号、根拠および担当課が、下書きに入ります。"
+    submit_label = "下書き作成"
+    success_message = "下書きを作成しました。内容を確認して、保存してください。"
+
+    @cached_property
+    def warning(self) -> str:
+        return obstacles.to_drafting(self.object, self.kind)
+
+    def form_options(self) -> dict[str, object]:
+        return {"kind": self.kind, "organ": drafting.proposed_organ(self.object), "day": self.today}
+
+    def perform(self, form: forms.DraftForm) -> CouncilLetter:
+        return drafts.draft_council_letter(
+            self.object, kind=self.kind, on=self.today, actor=self.user, **form.arguments()
+        )
+
+    def get_next_url(self, result: CouncilLetter) -> str:
+        return reverse("edit_council_letter", args=[result.pk])
+
+
+class DraftOpinionView(DraftConsultationLetterView):
+    kind = LetterKind.OPINION
+    heading = "答申書の作成"
+    explanation = "「{object}」の結果、付された条件および審議の経過が、下書きに入ります。"
+
+
+class LetterFormView(ServiceFormView):
+    object: CouncilLetter
+    queryset = _LETTERS
+    list_page = ("審議会の会議", "meeting_list")
+
+
+class LetterPreviewView(LetterFormView):
+    """Shows the letter beside the form."""
+
+    template_name = "councils/letter_step.html"
+
+    def page_context(self, form: BaseForm) -> dict[str, object]:
+        letter = self.object
+        return {"fragment": sheet_html(letter.sheet_code, letter), "flagged_files": flagged([letter.upload])}
+
+
+class EditLetterView(LetterFormView):
+    form_class = forms.LetterForm
+    form_takes = {"letter": "object"}
+    service = drafts.edit_council_letter
+    heading = "{object}の編集"
+
+    def get_explanation(self) -> str:
+        if self.object.confirmed_on:
+            return "文面を変更すると、改めて会長の確認が必要です。文書番号、日付および公印のみの変更では、不要です。"
+        return ""
+
+
+class ConfirmOpinionView(LetterPreviewView):
+    form_class = forms.ConfirmationForm
+    service = drafts.confirm_opinion
+    heading = "会長の確認の記録"
+    submit_label = "記録"
+
+    def get_initial(self) -> dict[str, str]:
+        return {"confirmed_by": drafting.chair_of(self.object.consultation.body, self.today)}
+
+
+class UndoConfirmationView(LetterFormView):
+    form_class = ReasonForm
+    service = drafts.undo_opinion_confirmation
+    heading = "会長の確認の取消し"
+    submit_label = "取消し"
+
+
+class IssueLetterView(IssueMixin, LetterPreviewView):
+    paper_kind = CouncilLetter.PAPER_KIND
+    template_name = "councils/issue_letter.html"
+    form_class = forms.IssueForm
+    service = issues.issue_council_letter
+    heading = "{object}の発出"
+    submit_label = "発出"
+    success_message = "{object}を発出しました。"
+
+    def sending_day(self) -> date:
+        return self.today
+
+
+class DropLetterView(LetterFormView):
+    form_class = ReasonForm
+    service = drafts.drop_council_letter
+    heading = "{object}の取りやめ"
+    submit_label = "取りやめ"
+
+
+class PublishOpinionView(LetterPreviewView):
+    template_name = "councils/publish_opinion.html"
+    service = publication.publish_opinion
+    heading = "答申書の公開"
+    submit_label = "公開"
+
+    @cached_property
+    def warning(self) -> str:
+        return obstacles.to_publication(self.object)
+
+    def get_success_message(self, result: OpinionPublication) -> str:
+        return f"答申書を公開しました{pending_note('public_opinion', result.key)}。"
+
+
+class WithholdOpinionView(LetterFormView):
+    form_class = ReasonForm
+    service = publication.withhold_opinion
+    heading = "答申書を公開しない理由の登録"
+    explanation = "公開中の答申書は、公開を停止します。後から公開することもできます。"
+    submit_label = "公開しない"

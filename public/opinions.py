@@ -1,0 +1,61 @@
+"""Shows the council's published opinions (答申書) to everybody."""
+
+from uuid import UUID
+
+from django.http import HttpRequest, HttpResponse
+from django.shortcuts import get_object_or_404
+from django.urls import reverse
+
+from councils.letters import queries
+from councils.letters.drafting import SECTIONS
+from councils.minutes.editions import as_published
+from councils.models import CouncilLetter
+from files.gate.services import outgoing_content
+from files.services import content_of
+from printing import sheets
+from public.councils import published_minutes
+from public.framing import for_everybody, inline_pdf, show, today
+
+LABEL = "審議会の答申書"
+
+
+def url_of(opinion: CouncilLetter) -> str:
+    return reverse("public_opinion", args=[opinion.publication.key])
+
+
+def title_of(opinion: CouncilLetter) -> str:
+    return f"{opinion.title}（{opinion}）"
+
+
+def texts_of(opinion: CouncilLetter) -> dict[str, str]:
+    """Return its public texts by their labels. What was drafted before a PDF took its place is not among them."""
+    names = ["document_number"]
+    if opinion.upload_id is None:
+        names += SECTIONS[opinion.kind]
+    fields = [field for field in CouncilLetter._meta.fields if field.name in names]
+    return {str(field.verbose_name): getattr(opinion, field.name) for field in fields}
+
+
+@for_everybody
+def page(request: HttpRequest, key: UUID) -> HttpResponse:
+    opinion = get_object_or_404(queries.published(), publication__key=key)
+    sheet = sheets.get(opinion.sheet_code)
+    layout = sheets.layout_for(sheet, opinion, today=opinion.paper_day)
+    meetings = queries.items_of(opinion.consultation).values("meeting")
+    context = {
+        "current": "minutes",
+        "opinion": opinion,
+        "paper": sheet.context(sheet.values(opinion), layout.as_mapping(), None),
+        "minutes": as_published(published_minutes().filter(meeting__in=meetings)),
+    }
+    return show(request, "opinion", today(), context)
+
+
+@for_everybody
+def pdf(request: HttpRequest, key: UUID) -> HttpResponse:
+    """An attached PDF is a download under a name of its own, because it was made elsewhere."""
+    opinion = get_object_or_404(queries.published(), publication__key=key)
+    if opinion.upload is None:
+        return inline_pdf(content_of(opinion.file), f"opinion-{key}")
+    headers = {"Content-Disposition": f'attachment; filename="opinion-{key}.pdf"'}
+    return HttpResponse(outgoing_content(opinion.upload), content_type="application/pdf", headers=headers)

@@ -1,0 +1,58 @@
+"""Takes a general 諮問 to each state of its 諮問書 and 答申書, by the services."""
+
+from django.utils import timezone
+
+from councils.agenda.services.agenda import add_block, add_item, give_number
+from councils.letters.drafting import proposed_organ
+from councils.letters.services import drafts
+from councils.letters.services.issues import issue_council_letter
+from councils.letters.services.publication import publish_opinion
+from councils.meetings.services.outcomes import record_outcome
+from councils.models import BlockKind, LetterKind, Result
+from history.writing import SYSTEM
+from tests.councils.sittings import adjourned
+
+TITLE = "見本の指針の改定について"
+CONDITIONS = "1年後に運用の状況を報告すること。"
+
+
+def by_system():
+    return {"on": timezone.localdate(), "actor": SYSTEM}
+
+
+def asked(meeting, **values):
+    item = add_item(add_block(meeting, kind=BlockKind.CONSULTATION, actor=SYSTEM), title=TITLE, actor=SYSTEM, **values)
+    give_number(item, actor=SYSTEM)
+    return item
+
+
+def decided(item, conditions=CONDITIONS):
+    record_outcome(item, result=Result.CONDITIONAL, conditions=conditions, actor=SYSTEM)
+    return item
+
+
+def drafted(item, kind=LetterKind.OPINION, **options):
+    return drafts.draft_council_letter(item, kind=kind, organ=proposed_organ(item), **options, **by_system())
+
+
+def opinion_draft(meeting, **options):
+    return drafted(decided(asked(meeting)), **options)
+
+
+def edited(letter, **values):
+    return drafts.edit_council_letter(letter, values=values, lock=letter.lock, actor=SYSTEM)
+
+
+def confirmed(letter):
+    return drafts.confirm_opinion(letter, confirmed_on=timezone.localdate(), confirmed_by="会長", **by_system())
+
+
+def issued(letter):
+    if letter.is_opinion and not letter.confirmed_on:
+        letter = confirmed(letter)
+    return issue_council_letter(letter, **by_system())
+
+
+def published(draft):
+    adjourned(draft.item.meeting)
+    return publish_opinion(issued(draft), **by_system()).letter

@@ -1,0 +1,261 @@
+"""A 諮問 goes from its 諮問書 to the published 答申書, and both follow what changes on the way."""
+
+from datetime import timedelta
+from io import BytesIO
+from types import SimpleNamespace
+from zipfile import ZipFile
+
+import pytest
+from django.test import Client
+from django.urls import reverse
+
+from councils.agenda.services.agenda import correct_consultation_number
+from councils.agenda.services.carry_overs import add_carried_items
+from councils.letters.services.drafts import drop_council_letter
+from councils.letters.services.issues import issue_council_letter
+from councils.letters.services.publication import publish_opinion, withhold_opinion
+from councils.meetings.services.outcomes import record_outcome, undo_outcome
+from councils.members.services.members import hold_office
+from councils.models import Consultation, CouncilLetter, LetterKind, Result
+from dispatches.services.afterwards import cancel_dispatch, correct_dispatch
+from dispatches.services.approvals import refresh_dispatch
+from files.forms import Upload
+from files.services import content_of, may_read
+from history.errors import DomainError
+from history.facts import FactsChanged
+from history.writing import SYSTEM
+from notices.models import Notice
+from organization.models import Role
+from tests.councils import letters
+from tests.councils.factories import AppointmentFactory, MemberFactory, TermFactory
+from tests.councils.letters import CONDITIONS, TITLE, by_system
+from tests.councils.minutes import published_minutes
+from tests.councils.sittings import sitting
+from tests.dispatches.desk import TODAY, browser, choose, dispatch_of, office, submitted
+from tests.files.conftest import pdf
+from tests.home.dashboards import groups, tasks
+from tests.organization.factories import DepartmentFactory, OrganFactory, person
+from tests.papers.rows import stored
+from tests.printing.papers import text_of
+from tests.public.factories import ward
+from tests.seeds import seed_layouts
+from tests.visiting import Visitor, words_of
+from tests.wards import shared
+from tests.writes import refused, rolled_back
+
+pytestmark = pytest.mark.django_db
+WHY = {"reason": "誤りのため", "actor": SYSTEM}
+
+
+def elect(term, surname, **days):
+    seat = AppointmentFactory(term=term, member=MemberFactory(body=term.body, surname=surname))
+    return hold_office(seat, office="chair", actor=SYSTEM, **days)
+
+
+def build():
+    seed_layouts(SYSTEM)
+    ward()
+    desk = office()
+    term = TermFactory()
+    chair = elect(term, "見本甲")
+    meeting = sitting(members=0, term=term, held_on=TODAY - timedelta(30))
+    return SimpleNamespace(
+        desk=desk,
+        term=term,
+        chair=chair,
+        meeting=meeting,
+        secretary=person(Role.SECRETARIAT, desk.department),
+        clerk=person(Role.CLERK, DepartmentFactory(name="収納課")),
+        item=letters.asked(meeting, presenter="収納課"),
+    )
+
+
+_rows, w = shared(build)
+
+
+def press(visitor, page, label, **typed):
+    buttons = [button for button in page.buttons() if words_of(button).startswith(label) and "btn" in button.classes]
+    assert buttons, str(page)
+    following = visitor.press(page, buttons[0], typed)
+    assert (following.status, following.complaints()) == (200, []), str(following)
+    return following
+
+
+def follow_task(user, code, label, **typed):
+    (task,) = tasks(user, code)
+    visitor = Visitor(user)
+    return press(visitor, visitor.open(task.step_url or task.url), label, **typed)
+
+
+def letter_tasks(user):
+    return [group.code for group in groups(user, only="opinions_") + groups(user, only="council_letter")]
+
+
+def public_traces(opinion):
+    """Return whether its page, its PDF, the list and the search have it."""
+    client = Client()
+    key = opinion.publication.key
+    served = {
+        client.get(reverse(name, args=[key])).status_code == 200 for name in ("public_opinion", "public_opinion_pdf")
+    }
+    return served | {str(key) in client.get(url).text for url in ("/public/council/", "/public/search/?q=指針")}
+
+
+def test_a_consultation_goes_over_two_meetings_to_its_published_opinion_with_nothing_typed_twice(w):
+    """This is case C9."""
+
+    def approve_and_issue(page):
+        press(visitor, page, "決裁依頼")
+        follow_task(w.desk.head, "papers_to_approve", "決裁")
+        return follow_task(w.secretary, "papers_to_send", "発出", sending="now", means=True)
+
+    def decide(meeting, **typed):
+        board = visitor.open(reverse("run_meeting", args=[meeting.pk]))
+        press(visitor, board, "結果を記録", method="none", **typed)
+        published_minutes(meeting)
+
+    choose()
+    visitor = Visitor(w.secretary)
+    page = press(visitor, visitor.open(w.meeting.get_absolute_url()), "諮問書を作成")
+    page = press(visitor, page, "下書き作成")
+    approve_and_issue(press(visitor, page, "保存", document_number="見本第7号", reasons="手順を改めるため。"))
+    request = "".join(text_of(content_of(w.item.papers.get().file)).split())
+    assert [words for words in (TITLE, "見本甲様", "区長", "第129条", "手順を改めるため") if words not in request] == []
+    decide(w.meeting, result=Result.CONTINUED)
+    assert letter_tasks(w.secretary) == []
+
+    second = sitting(members=0, term=w.term, held_on=TODAY)
+    page = press(visitor, visitor.open(second.get_absolute_url()), "持越しの議題を追加")
+    assert "改めて追加" not in page.response.text
+    assert [*second.papers.values_list("title", "is_ready")] == [("諮問第1号の諮問書", True)]
+    decide(second, result=Result.CONDITIONAL, conditions=CONDITIONS)
+
+    press(visitor, follow_task(w.secretary, "opinions_to_draft", "下書き作成"), "保存")
+    opinion = CouncilLetter.objects.get(kind=LetterKind.OPINION)
+    assert browser(w.clerk).get(opinion.get_absolute_url()).status_code == 404
+    page = follow_task(w.secretary, "council_letter_drafts", "会長の確認を記録")
+    approve_and_issue(press(visitor, page, "記録", confirmed_on=str(TODAY)))
+    notice = Notice.objects.get(user=w.clerk, text__contains="答申書")
+    assert CONDITIONS in browser(w.clerk).get(notice.url).text
+    follow_task(w.secretary, "opinions_to_publish", "公開")
+
+    key = opinion.publication.key
+    printed = "".join(text_of(Client().get(reverse("public_opinion_pdf", args=[key])).content).split())
+    expected = [TITLE, "付け見本第7号で受けた諮問第１号", CONDITIONS, f"{w.meeting}（継続審議）", str(second), "見本甲"]
+    assert [words for words in expected if words not in printed] == []
+    word = visitor.client.get(reverse("export_council_letter", args=[opinion.pk])).getvalue()
+    assert CONDITIONS in ZipFile(BytesIO(word)).read("word/document.xml").decode()
+    for meeting in (w.meeting, second):
+        minutes = Client().get(reverse("public_minutes", args=[meeting.token])).text
+        assert "【諮問第１号】" in minutes
+        assert str(key) in minutes
+    assert (Consultation.objects.count(), letter_tasks(w.secretary)) == (1, [])
+
+
+def test_an_opinion_leaves_the_public_pages_with_each_of_its_grounds(w):
+    record_outcome(w.item, result=Result.CONTINUED, actor=SYSTEM)
+    (item,) = add_carried_items(sitting(members=0, term=w.term, held_on=TODAY), actor=SYSTEM)
+    opinion = letters.published(letters.drafted(letters.decided(item)))
+    assert public_traces(opinion) == {True}
+    closed = {"is_public": False, "closed_ground": "見本の理由"}
+    for change in (
+        lambda: stored(item, **closed),
+        lambda: stored(w.item, **closed),
+        lambda: stored(w.meeting, **closed),
+        lambda: undo_outcome(item.outcome, **WHY),
+        lambda: cancel_dispatch(dispatch_of(opinion), on=TODAY, **WHY),
+    ):
+        with rolled_back():
+            change()
+            assert public_traces(opinion) == {False}
+            with refused(DomainError):
+                publish_opinion(opinion, **by_system())
+    withhold_opinion(opinion, **WHY)
+    assert (public_traces(opinion), letter_tasks(w.secretary)) == ({False}, [])
+
+
+def test_a_corrected_result_asks_for_a_correction_that_keeps_the_typed_reasons(w):
+    first = letters.published(letters.edited(letters.drafted(letters.decided(w.item)), reasons="妥当である。"))
+    undo_outcome(w.item.outcome, **WHY)
+    with refused(DomainError, "結果がありません"):
+        correct_dispatch(dispatch_of(first), **by_system())
+    letters.decided(w.item, "半年後に報告すること。")
+    follow_task(w.secretary, "council_letters_to_correct", "訂正の書類を作成")
+    second = letters.published(CouncilLetter.objects.get(status="draft"))
+    assert (second.conditions, second.reasons) == ("半年後に報告すること。", "妥当である。")
+    assert (public_traces(first), public_traces(second), letter_tasks(w.secretary)) == ({False}, {True}, [])
+
+
+def test_other_words_or_another_chair_need_a_new_confirmation(w):
+    draft = letters.edited(letters.confirmed(letters.drafted(letters.decided(w.item))), document_number="見本第1号")
+    visitor = Visitor(w.secretary)
+    press(visitor, visitor.open(reverse("edit_council_letter", args=[draft.pk])), "保存")
+    draft.refresh_from_db()
+    assert draft.confirmed_on == TODAY
+    draft = letters.edited(draft, reasons="書き加えた理由")
+    with refused(DomainError, "会長の確認"):
+        issue_council_letter(draft, **by_system())
+    letters.confirmed(draft)
+    stored(w.chair, ends_on=TODAY - timedelta(1))
+    elect(w.term, "見本乙", starts_on=TODAY)
+    with refused(FactsChanged, "発信者"):
+        issue_council_letter(draft, **by_system())
+    refresh_dispatch(dispatch_of(draft), **by_system())
+    draft.refresh_from_db()
+    assert (draft.sender[-3:], draft.confirmed_on, draft.reasons) == ("見本乙", None, "書き加えた理由")
+
+
+def test_another_organ_asks_and_is_answered_and_the_office_hears_for_a_department_without_accounts(w):
+    DepartmentFactory(name="学務課", parent=OrganFactory(name="教育委員会"))
+    item = letters.asked(w.meeting, presenter="学務課")
+    request = letters.issued(letters.drafted(item, LetterKind.CONSULTATION))
+    opinion = letters.issued(letters.drafted(letters.decided(item)))
+    assert {request.sender, dispatch_of(request).organ, opinion.addressee} == {"練馬区教育委員会"}
+    assert Notice.objects.get(url=opinion.get_absolute_url()).user == w.desk.clerk
+
+
+def test_the_meeting_has_only_the_consultation_letter_in_force(w):
+    def laid():
+        return [*w.item.papers.filter(is_removed=False).values_list("number", "file__digest")]
+
+    first = letters.issued(letters.drafted(w.item, LetterKind.CONSULTATION, upload=Upload("諮問.pdf", pdf())))
+    correct_consultation_number(w.item, number=5, **WHY)
+    assert letter_tasks(w.secretary) == ["council_letters_to_correct"]
+    second = letters.issued(correct_dispatch(dispatch_of(first), **by_system()))
+    assert (second.consultation_number, second.upload, laid()) == (5, None, [(1, second.file.digest)])
+    cancel_dispatch(dispatch_of(second), on=TODAY, **WHY)
+    assert laid() == [(1, first.upload.digest)]
+    cancel_dispatch(dispatch_of(first), on=TODAY, **WHY)
+    assert laid() == []
+
+
+def test_the_approver_reads_an_attached_draft_and_the_department_does_not(w):
+    choose()
+    department = DepartmentFactory(name="総務課")
+    head = person(Role.HEAD, department)
+    draft = letters.confirmed(letters.drafted(letters.decided(w.item), upload=Upload("答申.pdf", pdf())))
+    submitted(draft, SimpleNamespace(clerk=person(Role.SECRETARIAT, department)))
+    assert (may_read(head, draft.upload), may_read(w.clerk, draft.upload)) == (True, False)
+
+
+def test_a_dropped_draft_does_not_keep_a_mistaken_number(w):
+    draft = letters.drafted(w.item, LetterKind.CONSULTATION)
+    url = reverse("strike_out_consultation", args=[w.item.consultation_id])
+    assert "下書きは、先に取りやめ" in browser(w.secretary).post(url, {"reason": "誤り"}).text
+    drop_council_letter(draft, **WHY)
+    browser(w.secretary).post(url, {"reason": "誤り"})
+    assert not Consultation.objects.exists()
+
+
+def test_past_meetings_and_a_body_without_letters_raise_no_task(w):
+    past = letters.decided(letters.asked(sitting(members=0, term=w.term)))
+    record_outcome(letters.asked(w.meeting), result=Result.APPROVED, settled_before=True, actor=SYSTEM)
+    assert letter_tasks(w.secretary) == []
+    assert reverse("draft_opinion", args=[past.pk]) in browser(w.secretary).get(past.meeting.get_absolute_url()).text
+    letters.decided(w.item)
+    assert letter_tasks(w.secretary) == ["opinions_to_draft"]
+    stored(w.meeting.body, omits_letters=True)
+    assert letter_tasks(w.secretary) == []
+    assert "答申書" not in browser(w.secretary).get(w.meeting.get_absolute_url()).text
+    with refused(DomainError, "使用しない設定"):
+        letters.drafted(w.item)

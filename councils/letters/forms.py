@@ -76,7 +76,7 @@ class LetterForm(LockedForm):
         if letter.upload is not None:
             self.opens_all = True
             self.fields["paper_day"].help_text = "PDFに記載された日付を入力します。"
-            self.fields["upload"].help_text = f"未選択の場合は、「{letter.upload.name}」のままです。"
+            self.fields["upload"].help_text = "未選択の場合は、添付済みのPDFのままです。"
             self.fields["removes_upload"] = forms.BooleanField(label="添付を削除し、様式で作成する", required=False)
 
 

@@ -11,12 +11,14 @@ from django.urls import reverse
 
 from councils.agenda.services.agenda import correct_consultation_number
 from councils.agenda.services.carry_overs import add_carried_items
+from councils.letters.drafting import SECTIONS
 from councils.letters.services.drafts import drop_council_letter
 from councils.letters.services.issues import issue_council_letter
 from councils.letters.services.publication import publish_opinion, withhold_opinion
 from councils.meetings.services.outcomes import record_outcome, undo_outcome
 from councils.members.services.members import hold_office
 from councils.models import Consultation, CouncilLetter, LetterKind, Result
+from dispatches.models import Mode
 from dispatches.services.afterwards import cancel_dispatch, correct_dispatch
 from dispatches.services.approvals import refresh_dispatch
 from files.forms import Upload
@@ -30,7 +32,7 @@ from tests.councils import letters
 from tests.councils.factories import AppointmentFactory, MemberFactory, TermFactory
 from tests.councils.letters import CONDITIONS, TITLE, by_system
 from tests.councils.minutes import published_minutes
-from tests.councils.sittings import sitting
+from tests.councils.sittings import adjourned, sitting
 from tests.dispatches.desk import TODAY, browser, choose, dispatch_of, office, submitted
 from tests.files.conftest import pdf
 from tests.home.dashboards import groups, tasks
@@ -112,7 +114,7 @@ def test_a_consultation_goes_over_two_meetings_to_its_published_opinion_with_not
     def decide(meeting, **typed):
         board = visitor.open(reverse("run_meeting", args=[meeting.pk]))
         press(visitor, board, "結果を記録", method="none", **typed)
-        published_minutes(meeting)
+        adjourned(meeting)
 
     choose()
     visitor = Visitor(w.secretary)
@@ -145,7 +147,9 @@ def test_a_consultation_goes_over_two_meetings_to_its_published_opinion_with_not
     assert [words for words in expected if words not in printed] == []
     word = visitor.client.get(reverse("export_council_letter", args=[opinion.pk])).getvalue()
     assert CONDITIONS in ZipFile(BytesIO(word)).read("word/document.xml").decode()
+    choose(Mode.NONE)
     for meeting in (w.meeting, second):
+        published_minutes(meeting)
         minutes = Client().get(reverse("public_minutes", args=[meeting.token])).text
         assert "【諮問第１号】" in minutes
         assert str(key) in minutes
@@ -259,3 +263,22 @@ def test_past_meetings_and_a_body_without_letters_raise_no_task(w):
     assert "答申書" not in browser(w.secretary).get(w.meeting.get_absolute_url()).text
     with refused(DomainError, "使用しない設定"):
         letters.drafted(w.item)
+
+
+def test_typed_markup_and_placeholders_stay_text_on_both_papers(w):
+    typed = "<img src=x>{title}&amp;"
+    client = browser(w.secretary)
+    letters.decided(w.item)
+    pages = []
+    for kind in LetterKind:
+        values = dict.fromkeys(["document_number", "title", "addressee", "sender", *SECTIONS[kind]], typed)
+        letter = letters.edited(letters.drafted(w.item, kind), **values)
+        for route in ("view_councilletter", "edit_council_letter", "issue_council_letter"):
+            pages.append(client.get(reverse(route, args=[letter.pk])).text)
+        word = client.get(reverse("export_council_letter", args=[letter.pk])).getvalue()
+        pages.append(ZipFile(BytesIO(word)).read("word/document.xml").decode())
+    page = reverse("public_opinion", args=[letters.published(letter).publication.key])
+    pages += [client.get(url).text for url in (page, "/public/council/", "/public/search/?q=答申書")]
+    for text in pages:
+        assert "<img src=x" not in text
+        assert "&lt;img src=x&gt;{title}&amp;amp;" in text

@@ -1,7 +1,9 @@
 """Declares what the council's 諮問書 and 答申書 show."""
 
 import pytest
+from django.utils import timezone
 
+from common.wareki import format_date
 from files.forms import Upload
 from history.writing import SYSTEM
 from tests.councils import letters
@@ -24,13 +26,13 @@ def build():
     return {
         "request": letters.drafted(item, "consultation"),
         "outcome": item.outcome,
-        "opinion": letters.published(letters.opinion_draft(meeting)),
-        "attached": letters.published(attached),
+        "opinion": letters.opinion_draft(meeting),
+        "attached": attached,
     }
 
 
 def page_of(name):
-    return lambda rows: public_page("public_opinion", rows[name].publication.key)
+    return lambda rows: public_page("public_opinion", letters.published(rows[name]).publication.key)
 
 
 def drafted_from_the_result(rows):
@@ -54,7 +56,10 @@ REQUEST = Fields(
     },
 )
 OPINION = REQUEST.but(shown=OF_AN_OPINION, left_out={"the other paper has it": OF_A_REQUEST})
-PUBLIC = OPINION.but(says={"consultation_number": "諮問第"}, left_out={"only paper bears a seal": "has_seal"})
+PUBLIC = OPINION.but(
+    says={"consultation_number": "諮問第", "paper_day": format_date(timezone.localdate())},
+    left_out={"only paper bears a seal": "has_seal"},
+)
 ATTACHED = PUBLIC.but(left_out={"the PDF has taken its place": f"addressee sender reasons {OF_AN_OPINION}"})
 OUTCOME = Fields(
     shown="result phrase conditions dissent decided_on",

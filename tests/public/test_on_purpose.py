@@ -102,6 +102,7 @@ class Kind(NamedTuple):
     edit: Callable
     on_purpose: Callable
     has_task: bool = True
+    stays_public: bool = True
 
 
 KINDS = {
@@ -122,6 +123,7 @@ KINDS = {
         lambda w: reverse("public_opinion", args=[w.opinion.publication.key]),
         lambda w: w.opinion.item.store_as(SYSTEM, action="edit_agenda_item", title="別の件名"),
         lambda w: withhold_opinion(w.opinion, reason="個人名があるため", actor=SYSTEM),
+        stays_public=False,
         has_task=False,
     ),
     "report": Kind(
@@ -182,8 +184,10 @@ def test_an_edit_changes_no_public_page_until_the_office_publishes_it(w, kind):
     new_tasks = open_tasks(w.office) - old_tasks
     assert bool(new_tasks) == kind.has_task
     kind.on_purpose(w)
-    assert pages()[url] != before[url]
-    assert listing()[url] != listed[url]
+    after = pages()
+    assert (url in after) == kind.stays_public
+    assert after.get(url) != before[url]
+    assert listing().get(url) != listed[url]
     assert not kind.has_task or new_tasks - open_tasks(w.office)
 
 

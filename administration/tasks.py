@@ -24,7 +24,7 @@ class AccessChanges(TaskSource):
     queryset = AccessChange.objects.all()
 
     def url_of(self, row: AccessChange) -> str:
-        return f"{self.list_url}#{row.pk}"  # the fragment tells the rows apart, which all lead to the one list
+        return f"{self.list_url}#{row.pk}"  # the reminders that were sent are recorded under this URL
 
     def task(self, row: AccessChange) -> Task:
         return self.line(row, state=("submitted", row.get_status_display()))

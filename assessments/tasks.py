@@ -22,6 +22,7 @@ from organization.models import Role
 from organization.permissions.assessments import ASSESSMENTS
 from web.steps import Step, awaited, current
 from web.tasks import Calendar, Due, Task, TaskSource, department_names, register
+from web.tasks.keys import case_key_of
 from web.tasks.sources import WEEK
 from web.tasks.unattended import IN_ITS_PLACE
 
@@ -62,6 +63,8 @@ class Assessments(TaskSource):
         if running and not running.shown and "show_assessment" in may and (running.heard_until or date.min) >= self.day:
             words.append(NOT_POSTED)
         task = self.line(row.work, state=("accepted", str(point.kind.label)), day=point.last)
+        is_near = task.countdown is not None and task.countdown.days <= WEEK  # its days are the 規則's
+        task = replace(task, case=case_key_of(row.work), concerns_head=is_near)
         if step and step.button:
             task = replace(task, step_url=step.button.url, button=step.button.label)
         if step and point.kind == PointKind.STEP and step.code:
@@ -95,6 +98,7 @@ class PublicRoundsToCorrect(TaskSource):
     code, title, order = "public_assessments", "公表ページと異なる評価", 79
     verb, button, assumed_days = "公表ページの意見募集・評価書を更新する", "更新", 0
     actions, counted_in, is_computed = ("show_assessment",), "assessed_work_list", True
+    case_field = "work"
 
     def rows(self) -> QuerySet:
         return Assessment.objects.on_site(self.day)

@@ -47,6 +47,7 @@ class PlannedAudits(TaskSource):
     due, related = "planned_on", ["department__parent"]
     calendar = Calendar("audits", "監査", 110)
     queryset = Audit.objects.filter(status=AuditStatus.PLANNED)
+    staff_roles = [Role.CLERK, Role.IT, Role.OFFICE]
 
     def read(self, rows: QuerySet) -> QuerySet:
         team = Auditor.objects.in_use().filter(audit=OuterRef("pk"))
@@ -69,7 +70,8 @@ class PlannedAudits(TaskSource):
         detail = "予定日を過ぎています" if is_late else ""
         if row.department_id in self.user.department_ids_today and not (is_late or row.held_on or verb):
             detail = "台帳の不整合は、「事前点検」で確認できます。"  # it writes nothing, so it could end no task
-        return self.line(row, detail=detail, countdown=countdown, verb=verb)
+        target = None if row.held_on else row.planned_on
+        return self.line(row, detail=detail, countdown=countdown, verb=verb, since=row.held_on, target=target)
 
     def dates(self, row: Audit) -> Iterator[Due]:
         if not row.held_on:

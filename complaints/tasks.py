@@ -54,6 +54,7 @@ class ReferralsToAnswer(TaskSource):
     detail, due, related = "{row.department.name}{late}", "due_on", ["complaint", "department__parent"]
     calendar = Calendar("complaint_referrals", "苦情の照会", 115)
     queryset = ComplaintReferral.objects.waiting()
+    case_field = "complaint"
 
     def task(self, row: ComplaintReferral) -> Task:
         return self.owed_by(row.department_id, self.line(row), "苦情の照会の回答を督促する")

@@ -333,6 +333,7 @@ class MinutesToCorrect(TaskSource):
     verb, button, assumed_days = "公開した会議要録を訂正する", "訂正", 7
     actions, counted_in, form = ("correct_minutes",), "meeting_list", "correct_minutes"
     is_computed, detail = True, "公開した後に、日時、場所または出席者が変わりました。"
+    case_field = "meeting"
 
     def rows(self) -> QuerySet:
         publications = Minutes.history.filter(id=OuterRef("pk"), action__in=["publish_minutes", "republish_minutes"])
@@ -404,6 +405,7 @@ class FollowUps(TaskSource):
     list_url = reverse_lazy("followup_list")
     calendar = Calendar("follow_ups", "要対応事項", 60, actions=("view_followup",))
     queryset = FollowUp.objects.filter(status=FollowUpStatus.OPEN)
+    staff_roles = [Role.CLERK, Role.SECRETARIAT]
 
     def own_rows(self) -> QuerySet:
         own = FollowUp.owned_by(self.user.department_ids_today)

@@ -44,9 +44,18 @@ from organization import rules
 from organization.permissions.disclosures import DISCLOSURES
 from web.steps import Step, awaited, current
 from web.tasks import Calendar, Due, Task, TaskSource, register
+from web.tasks.arrivals import latest
+from web.tasks.keys import paper_key
 from web.tasks.sources import WEEK
 
 _AFTER_THE_NOTICE = (EXECUTE, DONE, "fee", "remedy", "appeal")
+_EVENTS = {
+    "outcomes": ["decided_on", "notified_on"],
+    "applications": ["applied_on"],
+    "payments": ["paid_on"],
+    "executions": ["executed_on", "returned_on", "paid_on"],
+    "appeals": ["ruled_on", "new_notified_on"],
+}
 # By the code of a step or of an open point.
 _VERBS = {
     StepCode.DECIDE: "決定を入力する",
@@ -68,14 +77,15 @@ def verb_of(code: str, name: str = "") -> str:
 
 
 def _paper_button(case: DisclosureRequest, step: str | None = None) -> dict[str, str]:
-    """The button of the task of the step's letter, or else the decision's: the home then has one row for both."""
+    """The button of the task of the step's letter, or else the decision's: the home then names the deed once."""
     for one in related_rows.every(case, "letters"):
         if one.stage == Approval.APPROVED:
             form, url = reverse("issue_letter", args=[case.pk, one.pk]), f"{case.get_absolute_url()}?letter={one.pk}"
         else:
             form = url = reverse("record_sending", args=[one.dispatch_key]) if one.stage == Status.ISSUED else ""
         if url and (form == step if step else one.kind == LetterKind.DECISION):
-            return {"button": "送付を登録" if one.stage == Status.ISSUED else "発出", "step_url": url}
+            button = "送付を登録" if one.stage == Status.ISSUED else "発出"
+            return {"button": button, "step_url": url, "key": paper_key(one.dispatch_key)}
     return {}
 
 
@@ -89,7 +99,20 @@ def _as_wait(task: Task, wait: RequestWait, today: date) -> Task:
         detail=f"{wait.heading}{until}。{task.detail}",
         state=("waiting", wait.state),
         day=task.day or wait.until,
+        target=wait.until,
         is_awaited=not is_due,
+    )
+
+
+def _last_event(case: DisclosureRequest) -> date | None:
+    """Each step after the decision is owed from the event before it."""
+    return latest(
+        *(
+            getattr(row, field)
+            for relation, fields in _EVENTS.items()
+            for row in related_rows.standing(case, relation)
+            for field in fields
+        )
     )
 
 
@@ -166,6 +189,7 @@ class LapsedCorrections(TaskSource):
     actions, counted_in = ("settle_request_correction",), "request_list"
     name, detail = "{row.case}", "補正の完了の登録、期限の変更または決定を行ってください。"
     due, related = "due_on", ["case"]
+    case_field = "case"
 
     def rows(self) -> QuerySet:
         waiting = RequestCorrection.objects.standing().filter(corrected_on=None, case__status=RequestStatus.OPEN)
@@ -175,7 +199,7 @@ class LapsedCorrections(TaskSource):
         return row.case.get_absolute_url()
 
     def task(self, row: RequestCorrection) -> Task:
-        return self.line(row, state=("waiting", "補正待ち"))
+        return self.line(row, state=("waiting", "補正待ち"), key=self.key_of(row.case, RequestsToDecide.code))
 
 
 @register
@@ -220,18 +244,17 @@ class RequestsToFinish(TaskSource):
         return [self._task(case, steps_after_notice(case, may, self.day) if case in notified else []) for case in items]
 
     def _task(self, row: Any, steps: list[Step]) -> Task:
-        # Under the same URL the home would merge this row into that of the decision on the rest, or of the appeal.
-        url = f"{row.get_absolute_url()}#main" if row.is_running or row.waits_for == "appeal" else ""
+        since = _last_event(row) if steps else None
         step = current(steps) or awaited(steps)
         if step and isinstance(step.wait, RequestWait):
-            return _as_wait(self.line(row, step_url=url, detail=step.note), step.wait, self.day)
+            return _as_wait(self.line(row, since=since, detail=step.note), step.wait, self.day)
         if step:
-            return self.line(row, verb=verb_of(step.code, step.name), step_url=url)
+            return self.line(row, verb=verb_of(step.code, step.name), since=since)
         for lapsed in steps:
             if lapsed.is_open and isinstance(lapsed.wait, RequestWait):
-                return _as_wait(self.line(row, step_url=url), lapsed.wait, self.day)
+                return _as_wait(self.line(row, since=since), lapsed.wait, self.day)
         code = DONE if row.waits_for == EXECUTE else row.waits_for  # only the documents themselves tell what is left
-        return self.line(row, verb=verb_of(code, WAITS[code]), step_url=url)
+        return self.line(row, verb=verb_of(code, WAITS[code]), since=since)
 
 
 register(StaysToDecide)
@@ -280,10 +303,13 @@ class ReferralsToAnswer(OnOfficeDays):
     calendar = Calendar("referrals", "開示等請求の照会", 70)
     related, can_return = ["case", "department__parent"], True
     queryset = Referral.objects.standing().filter(answered_on=None)
+    case_field = "case"
 
     def task(self, row: Referral) -> Task:
         state = ("returned", "差戻し") if row.return_reason else ("submitted", "回答待ち")
-        return self.line(row, state=state)
+        deadline = row.case.due_on
+        is_near = deadline is not None and self.countdown(deadline).days <= WEEK
+        return self.line(row, state=state, concerns_head=is_near)
 
 
 register(RemediesToRecord)

@@ -66,6 +66,7 @@ class PaperKind:
     action: str
     route: str
     read_action: str
+    case_model: type[Model] | None = None  # to which `Dispatch.case` leads
     desk = OFFICE
     ways: Sequence[str] = ()
     can_be_corrected = False
@@ -92,6 +93,12 @@ class PaperKind:
     def issue_url(self, dispatch: "Dispatch") -> str:
         """Where it is issued."""
         return self.url(dispatch, self.action)
+
+    def case_of(self, dispatch: "Dispatch") -> tuple[type[Model], int]:
+        """Return the model and the key of the case under which the home lists it."""
+        if self.case_model and dispatch.case:
+            return self.case_model, dispatch.case
+        return self.model, dispatch.row
 
     def desk_url(self, dispatch: "Dispatch") -> str:
         """Where its case has one page on which it is approved and issued; else empty."""

@@ -1,5 +1,6 @@
 """What waits of outgoing papers. A line never quotes a comment, which may be encrypted."""
 
+from dataclasses import replace
 from typing import Any
 
 from django.db.models import Q, QuerySet
@@ -11,6 +12,7 @@ from dispatches.models import HAS_LAPSED, IN_FORCE, LAPSED, Approval, ApprovalPo
 from dispatches.register import marks_of
 from organization.models import Role
 from web.tasks import Task, TaskSource, register
+from web.tasks.keys import case_key, paper_key
 
 _VERBS = {
     "確認": "書類を見直す",
@@ -26,7 +28,10 @@ class Dispatches(TaskSource):
 
     def tasks(self, items: list[Any]) -> list[Task]:
         marks = marks_of(items)
-        return [self.task_of(row, marks.get(row.pk, "")) for row in items]
+        return [
+            replace(self.task_of(row, marks.get(row.pk, "")), case=case_key(*row.paper_kind.case_of(row)))
+            for row in items
+        ]
 
     def task_of(self, row: Dispatch, mark: str) -> Task:
         raise NotImplementedError
@@ -84,10 +89,12 @@ class PapersToSend(Dispatches):
             state, button, url = ("waiting", "未送付"), "送付を登録", reverse("record_sending", args=[row.pk])
         else:
             state, button, url = ("waiting", "事後決裁"), "決裁を記録", reverse("record_approval", args=[row.pk])
+        key = self.key_of(row) if row.is_returned else paper_key(row.pk)
         if mark or row.stage == LAPSED:
+            key = self.key_of(row)  # its case's source knows nothing of this
             state, button, url = ("returned", "要確認" if mark else "決裁無効"), "確認", row.get_absolute_url()
             mark = mark or "宛先または内容が変わったため、決裁は無効です。"
-        return Task(row.title, url, mark, state, button=button, verb=_VERBS[button])
+        return Task(row.title, url, mark, state, button=button, verb=_VERBS[button], key=key)
 
 
 @register

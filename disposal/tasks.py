@@ -8,6 +8,7 @@ from disposal.models import Disposal, DisposalItem, DisposalStatus, KindRetentio
 from organization.charge_holders import SECTION_STAFF
 from organization.models import Ward
 from web.tasks import Calendar, Task, TaskSource, register
+from web.tasks.arrivals import latest
 
 _CALENDAR = Calendar("disposal", "廃棄予定の文書の確認", 150)
 _UNCONFIRMED = Q(pk__in=DisposalItem.objects.unconfirmed().values("disposal"))
@@ -28,8 +29,11 @@ class ListToDrawUp(TaskSource):
         return Ward.objects.filter(in_use, ~Exists(Disposal.objects.filter(fiscal_year=year)))
 
     def task(self, row: Ward) -> Task:
-        title = f"{fiscal_year.label(fiscal_year.of(self.day))}の廃棄予定一覧"
-        return Task(title, reverse("draw_up_disposal"), state=("waiting", "未作成"))
+        year = fiscal_year.of(self.day)
+        since = latest(fiscal_year.first_day(year), row.started_on)
+        key = f"{self.code}:{year}"
+        title = f"{fiscal_year.label(year)}の廃棄予定一覧"
+        return Task(title, reverse("draw_up_disposal"), state=("waiting", "未作成"), since=since, key=key, case=key)
 
 
 @register

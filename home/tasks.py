@@ -1,5 +1,7 @@
 """What the eight questions have left open."""
 
+from datetime import date
+
 from django.db.models import QuerySet
 
 from home.first_run.open_settings import Setting, open_settings
@@ -14,8 +16,14 @@ class SettingsToConfirm(TaskSource):
     actions, counted_in = ("edit_reference",), "first_steps"
     queryset = Ward.objects.exclude(started_on=None)
 
-    def read(self, rows: QuerySet) -> list[Setting]:
-        return open_settings(self.user)
+    def read(self, rows: QuerySet) -> list[tuple[Setting, date]]:
+        settings = open_settings(self.user)
+        if not settings:
+            return []
+        started_on = rows.values_list("started_on", flat=True).get()
+        return [(setting, started_on) for setting in settings]
 
-    def task(self, row: Setting) -> Task:
-        return Task(row.title, row.url, row.meanwhile, ("waiting", "未確認"))
+    def task(self, row: tuple[Setting, date]) -> Task:
+        setting, started_on = row
+        key = f"{self.code}:{setting.title}"
+        return Task(setting.title, setting.url, setting.meanwhile, ("waiting", "未確認"), since=started_on, key=key)

@@ -10,7 +10,9 @@ from common.fields import PartialDateFormField
 from common.values.dates import Side
 from home import shortcuts
 from home.first_run.services import ACTION, is_started
-from home.inbox import ROWS, by_department, inbox_of, sections
+from home.inbox import by_department, folded_row, inbox_of
+from home.worklist.piles import ROWS
+from home.worklist.rows import sections
 from organization import rules
 from organization.http import SignedInRequest
 from web.menu_counts import remember
@@ -21,10 +23,14 @@ LONG = 500  # rows after さらに表示
 def home(request: SignedInRequest) -> HttpResponse:
     """ホーム: what this person must do, and the ways to start. `?source=` lists the tasks of one kind."""
     user, today, is_long = request.user, timezone.localdate(), "more" in request.GET
+    room = LONG if is_long else ROWS
     if code := request.GET.get("source"):
-        groups = by_department(user, today, code, request.GET.get("department", ""))
+        folded = None
+        if key := request.GET.get("row"):
+            folded = folded_row(inbox_of(user, today, room), code, key)
+        groups = by_department(user, today, code, request.GET.get("department", ""), folded)
         return render(request, "home/tasks.html", {"groups": groups, "total": sum(len(rows) for _, rows in groups)})
-    inbox = inbox_of(user, today, LONG if is_long else ROWS)
+    inbox = inbox_of(user, today, room)
     remember(request, inbox.own.total, inbox.own.urls)
     # A ward that works needs no guide, and no query for it. A new one has only its first backup waiting.
     is_at_work = inbox.awaited.rows or any(not row.source.is_live for row in inbox.own.rows)

@@ -16,7 +16,7 @@ from incidents.cases.narrowing import TO_FINISH, TO_REPORT
 from incidents.cases.promises import unknown_items
 from incidents.cases.steps import tab_url
 from incidents.duties.standing import Duties, duties_of_all, may_owe
-from incidents.duties.steps import judgement_url, wait_for_facts
+from incidents.duties.steps import judgement_url, needs_review, wait_for_facts
 from incidents.models import (
     DutyAnswer,
     DutyReply,
@@ -29,6 +29,7 @@ from incidents.models import (
     SpreadAnswer,
     SpreadStatus,
     Statement,
+    StatementKind,
     StatementStatus,
     TimelineEvent,
     YearlyTable,
@@ -37,6 +38,7 @@ from incidents.publication.publishing import overtaken, periods, policy_on, sugg
 from incidents.publication.sheets import as_it_stands
 from organization.models import Role
 from web.tasks import Calendar, Due, Task, TaskSource, department_names, register
+from web.tasks.keys import case_key_of
 
 Owing = tuple[Incident, Duties]
 _SPREADS = Calendar("spreads", "横展開の照会", 90)
@@ -80,7 +82,10 @@ class ReportsOwed(TaskSource):
     def task(self, row: Owing) -> Task:
         case, duties = row
         detail = "　".join([*department_names(case), *_owed_words(duties)])
-        return self.line(case, detail=detail, day=_next_day(duties), **_step(case, duties))
+        task = self.line(case, detail=detail, day=_next_day(duties), since=case.filed_on, **_step(case, duties))
+        if case.status == IncidentStatus.REPORTED:
+            return replace(task, key=self.key_of(case, IncidentsToAccept.code))
+        return task
 
     def dates(self, row: Owing) -> Iterator[Due]:
         """Also while it is not yet judged whether the reports are owed."""
@@ -99,6 +104,10 @@ def _step(case: Incident, duties: Duties) -> dict[str, str]:
         return {"verb": IncidentsToAccept.verb, "button": IncidentsToAccept.button}
     if not duties.is_known or duties.lacks_the_day:
         return {"verb": "発覚日を入力して対応する"}
+    if any(deadline.kind == StatementKind.PROMPT for deadline in duties.running):
+        if needs_review(duties):  # new answers would void the paper
+            return {"verb": "再判定して速報を提出する"}
+        return {"verb": "速報を提出する"}  # one head that applies is enough, so the others can wait
     can_go_on = wait_for_facts(duties) and (duties.running or duties.lacks_guideline_report)
     if (duties.undecided or duties.strays) and not can_go_on:
         form = "" if case.status == IncidentStatus.CLOSED else judgement_url(case, duties)
@@ -140,10 +149,13 @@ class OwnIncidents(Incidents):
 
     def read(self, rows: QuerySet) -> QuerySet:
         events, measures = (one.objects.in_use().filter(incident=OuterRef("pk")) for one in (TimelineEvent, Measure))
+        answers = DutyAnswer.objects.filter(incident=OuterRef("pk"))
+        rows = rows.annotate(may_be_reportable=~Exists(answers) | Exists(answers.exclude(reply=DutyReply.NO)))
         return super().read(rows.annotate(has_events=Exists(events), has_measures=Exists(measures)))
 
     def task(self, row: Any) -> Task:
-        task = super().task(row)
+        # The days for a 速報 run out before this task is late.
+        task = replace(super().task(row), concerns_head=row.may_be_reportable)
         if not row.has_events:
             return replace(task, step_url=reverse("edit_timeline", args=[row.pk]))
         if not row.has_measures:
@@ -153,11 +165,10 @@ class OwnIncidents(Incidents):
 
 @register
 class IncidentsToClose(Incidents):
-    """While a report is owed, that task leads to the same page and stands for both."""
-
     code, title, order = "incidents_to_close", "終了していない事故", 16
     verb, button, assumed_days = "事故の対応を進めて終了する", "対応", 30
     actions, list_url = ("close_incident",), reverse_lazy("incident_list", query={"status": IncidentStatus.OPEN})
+    is_last_step = True
 
 
 @register
@@ -187,6 +198,7 @@ class MeasuresToDo(TaskSource):
     detail, due = "事故{row.incident.receipt_number}{late}", "due_on"
     calendar, related = Calendar("measures", "再発防止策", 91), ["department__parent", "incident__department__parent"]
     queryset = Measure.objects.promised()
+    case_field = "incident"
 
     def task(self, row: Measure) -> Task:
         verb = "本人への通知に代わる措置を実施して報告する" if row.is_substitute else ""
@@ -323,7 +335,8 @@ class UpdatesOwed(TaskSource):
     def task(self, row: tuple[Incident, Update]) -> Task:
         case, update = row
         url = reverse("waive_update", args=[case.pk], fragment=update.key)
-        return self.line(case, detail=f"{update.title}：{update.note}", step_url=url)
+        key = f"{self.key_of(case)}:{update.key}"
+        return self.line(case, detail=f"{update.title}：{update.note}", step_url=url, key=key)
 
 
 @register
@@ -377,6 +390,9 @@ class SpreadsToAnswer(TaskSource):
     calendar, related = _SPREADS, ["spread", "department__parent"]
     queryset = SpreadAnswer.objects.waiting()
 
+    def task(self, row: SpreadAnswer) -> Task:
+        return self.line(row, case=case_key_of(row.spread, "incident"))
+
 
 @register
 class SpreadsUnderWay(TaskSource):
@@ -387,6 +403,7 @@ class SpreadsUnderWay(TaskSource):
     name, detail, calendar_name = "{row.title}", "未回答 {row.waiting}／{row.asked}件{late}", "{name}の締切り"
     due, calendar = "due_on", _SPREADS
     queryset = Spread.objects.filter(status=SpreadStatus.OPEN)
+    case_field = "incident"
 
     def read(self, rows: QuerySet) -> QuerySet:
         counted = rows.annotate(asked=Count("answers"), waiting=Count("answers", filter=Q(answers__reply="")))

@@ -19,7 +19,7 @@ class Problems(TaskSource):
     """They are no rows: `read` finds them."""
 
     code, title, order = "problems", "稼働状況", 5
-    verb, button, assumed_days = "稼働上の問題に対処する", "確認", 1
+    verb, button, assumed_days = "稼働上の問題に対処する", "確認", 0
     actions, roles = ("system_state",), notifications.ROLES
     counted_in, list_url = "system_state", reverse_lazy("system_state")
     is_computed = is_live = True
@@ -32,7 +32,8 @@ class Problems(TaskSource):
         return problems(timezone.now())
 
     def task(self, row: Problem) -> Task:
-        return Task(row.fact.removesuffix("。"), notifications.url_of(row), row.remedy, ("found", row.state))
+        key = f"{self.code}:{row.code}"
+        return Task(row.fact.removesuffix("。"), notifications.url_of(row), row.remedy, ("found", row.state), key=key)
 
 
 class MastersToReview(TaskSource):

@@ -32,6 +32,7 @@ from records.states import UNDECIDED, Status
 from records.surveys.surveys import unasked_count
 from registry.tasks import Activities
 from web.tasks import Calendar, Drafts, Due, Task, TaskSource, register
+from web.tasks.keys import case_key
 from web.tasks.sources import MONTH, RETURNED_FIRST
 
 AHEAD = 366  # days for which the calendar has the ends of periods
@@ -76,6 +77,7 @@ class InquiriesToAnswer(TaskSource):
     name, counts_down = "{row.proposal.title}", False
     related, can_return = ["proposal__department__parent"], True
     queryset = Inquiry.objects.exclude(proposal__status=Status.WITHDRAWN)
+    case_field = "proposal"
 
     def read(self, rows: QuerySet) -> QuerySet:
         return super().read(questions(rows))
@@ -180,7 +182,7 @@ class OwnDrafts(ProposalDrafts):
 
     def task(self, row: Any) -> Task:
         if row.written_by_id in self.user.writer_ids_today:
-            return self.line(row)
+            return self.line(row, key=self.key_of(row, ProposalDrafts.code))
         detail = "課に担当のアカウントがないため、承認依頼ができません。管理者に利用者の登録を依頼してください。"
         return replace(self.line(row), verb="担当の登録を依頼する", detail=detail, button="確認", step_url="")
 
@@ -387,7 +389,7 @@ class Inspections(TaskSource):
 
     def task(self, row: Inspection) -> Task:
         state = ("returned", "期限超過") if row.due_on < self.day else ("waiting", "期限間近")
-        return self.line(row, state=state, step_url=row.add_url)
+        return self.line(row, state=state, step_url=row.add_url, case=case_key(models.OutsourcingVersion, row.record))
 
     def dates(self, row: Inspection) -> Iterator[Due]:
         return self.entry(row, departments=[row.department])

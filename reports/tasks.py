@@ -10,6 +10,7 @@ from reports import errata
 from reports.corrections import corrections
 from reports.models import AnnualReport, CommissionMatter, Erratum, PresumedCompletion, VisitFinding
 from web.tasks import Calendar, Task, TaskSource, register
+from web.tasks.arrivals import latest
 
 CONSTANT_TABLES.add(PresumedCompletion._meta.db_table)  # or every dashboard would count an erratum's year again
 
@@ -52,6 +53,7 @@ class OutdatedErrata(TaskSource):
     name, detail = "{row.report}の正誤表", "「{row.place}」が、現在の記録と異なります。"
     due, counts_down = "published_on", False
     queryset = Erratum.objects.filter(is_computed=True, withdrawn_on=None)
+    case_field = "report"
 
     def read(self, rows: QuerySet) -> list[Erratum]:
         reports = AnnualReport.objects.filter(pk__in=rows.values("report"))
@@ -77,4 +79,11 @@ class ReportToIssue(TaskSource):
 
     def task(self, row: Ward) -> Task:
         report = AnnualReport(fiscal_year=fiscal_year.of(self.day) - 1)
-        return Task(str(report), report.get_absolute_url(), state=("draft", "発行前"))
+        return Task(
+            str(report),
+            report.get_absolute_url(),
+            state=("draft", "発行前"),
+            since=latest(fiscal_year.first_day(report.fiscal_year + 1), row.started_on),
+            key=f"{self.code}:{report.fiscal_year}",
+            case=f"{self.code}:{report.fiscal_year}",
+        )

@@ -37,7 +37,7 @@ class SelfChecks(TaskSource):
         if row.status == CheckStatus.DRAFT:
             form = reverse("answer_self_check", args=[row.pk])
             return self.line(row, verb="自己点検に回答する", button="回答", step_url=form)
-        return self.line(row)
+        return self.line(row, concerns_head=True)
 
 
 @register
@@ -99,6 +99,7 @@ class OwedDuties(TaskSource):
     list_url, calendar = reverse_lazy(_BOARD), _CALENDAR
     is_computed, memo = True, "safeguards"
     queryset = SafeguardPlan.objects.filter(closed_on=None)
+    staff_roles = [Role.CLERK, Role.IT]
 
     def own_rows(self) -> QuerySet:
         return self.rows()
@@ -112,7 +113,15 @@ class OwedDuties(TaskSource):
     def task(self, row: _Owed) -> Task:
         state, countdown = ("waiting", "未完了"), self.countdown(row.due_on)
         return Task(
-            row.title, row.url, row.detail, state, row.due_on, countdown, button=row.button, verb=_VERBS[row.button]
+            row.title,
+            row.url,
+            row.detail,
+            state,
+            row.due_on,
+            countdown,
+            button=row.button,
+            verb=_VERBS[row.button],
+            key=f"{self.code}:{row.pk}",
         )
 
     def dates(self, row: _Owed) -> Iterator[Due]:

@@ -14,6 +14,7 @@ from disclosures.appeals.stays import owes_answer
 from disclosures.cases import related_rows
 from disclosures.models import Appeal, DisclosureRequest, LetterStatus, RequestStatus
 from dispatches.models import Approval, Status
+from web.tasks.keys import paper_key
 
 _CONSULT = "審査会に諮問する"
 _NOTICES = {
@@ -73,18 +74,19 @@ def unsent_notices(appeal: Appeal) -> set[str]:
 
 
 def paper_fields(case: DisclosureRequest, appeals: Sequence[Appeal]) -> dict[str, Any]:
-    """Lead to the same form as a letter's own task, so that the home has one row for both."""
+    """Return the fields of a letter's own task, with its key, so that the home names the deed once."""
     keys = {appeal.pk for appeal in appeals}
     letters = [letter for letter in related_rows.every(case, "letters") if letter.appeal_id in keys]
     for letter in sorted(letters, key=lambda letter: letter.kind in LEADS):
         name = letter.get_kind_display()
         desk = f"{case.get_absolute_url()}?letter={letter.pk}"
+        key = paper_key(letter.dispatch_key)
         if letter.stage == Approval.APPROVED:
-            return {"verb": f"{name}を発出する", "button": "発出", "step_url": desk}
+            return {"verb": f"{name}を発出する", "button": "発出", "step_url": desk, "key": key}
         if letter.stage == Approval.RETURNED:
-            return {"verb": f"{name}を見直す", "step_url": desk, "state": ("returned", "差戻し")}
+            return {"verb": f"{name}を見直す", "step_url": desk, "state": ("returned", "差戻し"), "key": key}
         if letter.stage == Status.ISSUED:
             form = reverse("record_sending", args=[letter.dispatch_key])
-            return {"verb": f"{name}を送付する", "button": "送付を登録", "step_url": form}
+            return {"verb": f"{name}を送付する", "button": "送付を登録", "step_url": form, "key": key}
     drafts = [letter for letter in letters if letter.stage == LetterStatus.DRAFT]
     return {"verb": f"{min(drafts, key=lambda draft: draft.pk).get_kind_display()}を作成する"} if drafts else {}

@@ -117,6 +117,7 @@ def _fields_of_row(case: DisclosureRequest, appeals: list[Appeal], today: date) 
         "verb": first.expected.late_verb,
         "detail": f"{first.expected.heading}。",
         "day": first.until,
+        "target": first.until,
         "is_awaited": today <= first.until,
     }
 

@@ -12,6 +12,7 @@ class RemediesToRecord(TaskSource):
     name, detail = "{row.case}", "{row.department.name}　決定のとおり実施し、その日を登録してください。"
     related, assumed_days = ["case", "department"], 7
     queryset = Referral.objects.standing().filter(OWED_BY_DEPARTMENT)
+    case_field = "case"
 
     def task(self, row: Referral) -> Task:
         return self.line(row, state=("submitted", "実施待ち"))

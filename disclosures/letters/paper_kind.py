@@ -55,6 +55,7 @@ class Letters(PaperKind):
     subject_models = (
         DisclosureRequest, Outcome, RequestCorrection, ThirdParty, Appeal, AppealParty, AppealEvent, RecipientNotice,
     )  # fmt: skip
+    case_model = DisclosureRequest
 
     def get(self, key: int) -> Any:
         return stored_letter(key)

@@ -53,6 +53,7 @@ class Statements(PaperKind):
     ways = (Way.LETTER, Way.MAIL, Way.VISIT, Way.OTHER)
     can_be_corrected = is_dated_at_issue = True
     subject_models = (Incident,)
+    case_model = Incident
 
     def describe(self, row: Any, options: Options) -> Description:
         title, organ = f"{row.get_kind_display()}　{row.incident.title}", organ_name(form_items.sender(row))

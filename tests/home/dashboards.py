@@ -4,7 +4,7 @@ from dataclasses import dataclass, field
 
 from django.utils import timezone
 
-from home.inbox import ROWS
+from home.worklist.piles import ROWS
 from web.tasks import TaskSource, queries
 
 
@@ -39,7 +39,8 @@ def listed(page, pile="own"):
     """The tasks on a response of the home, by their source's code."""
     found = {}
     for row in getattr(page.context["inbox"], pile).rows:
-        found.setdefault(row.source.code, []).append(row.task)
+        for deed in (row, *row.following):
+            found.setdefault(deed.source.code, []).append(deed.task)
     return found
 
 

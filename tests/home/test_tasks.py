@@ -14,7 +14,8 @@ from common import fiscal_year
 from common.countdown import Countdown
 from history.writing import SYSTEM
 from home import shortcuts
-from home.inbox import Inbox, _first, _read, sections
+from home.inbox import _arranged, _read
+from home.worklist.rows import sections
 from organization.models import Role, User
 from reports.models import AnnualReport
 from tests.incidents.factories import reported
@@ -45,8 +46,7 @@ def inbox(monkeypatch):
         for one in found:
             one.source.tasks, one.source.memo = list, ""
         monkeypatch.setattr(queries, "find_own", lambda sources, key: found)
-        read = _read([], room)
-        return Inbox(_first([read.own], room), _first([read.awaited], room))
+        return _arranged(_read([], room), room)
 
     return of
 
@@ -69,19 +69,24 @@ def test_overdue_comes_first_then_by_day_under_four_headings(inbox):
 
 @pytest.mark.parametrize(
     ("arrived", "target"),
-    [(date(2026, 5, 29), date(2026, 6, 12)), (date(2026, 5, 24), date(2026, 6, 5)), (date(2026, 1, 5), TODAY)],
-    ids=["two weeks after it arrived", "not on a Sunday", "never overdue"],
+    [
+        (date(2026, 5, 29), date(2026, 6, 12)),
+        (date(2026, 5, 24), date(2026, 6, 5)),
+        (date(2026, 1, 5), date(2026, 1, 19)),
+    ],
+    ids=["two weeks after it arrived", "not on a Sunday", "it stays once it has passed"],
 )
 def test_undated_work_has_a_target_day(inbox, arrived, target):
     (row,) = inbox(source("to_register", [None], since=arrived)).own.rows
     assert row.target == target
 
 
-def test_legal_deadlines_come_first_however_late_the_rest_is_and_many_alike_are_one_row(inbox):
+def test_only_a_near_legal_deadline_stands_before_what_is_late_and_many_alike_are_one_row(inbox):
     own = inbox(source("inspections", range(-90, 0)), source("requests", [5, 20]), source("drafts", [None])).own
-    assert [(words, [(row.days, row.size) for row in rows]) for words, rows in sections(own.rows, TODAY)][:2] == [
-        ("法定の期限", [(5, 1), (20, 1)]),
+    assert [(words, [(row.days, row.size) for row in rows]) for words, rows in sections(own.rows, TODAY)] == [
+        ("法定の期限", [(5, 1)]),
         ("期限超過", [(-90, 90)]),
+        ("来週以降", [(7, 1), (20, 1)]),
     ]
     assert (own.more, own.total) == (0, 93)
 

@@ -8,16 +8,17 @@ from functools import cache, partial
 from operator import methodcaller
 from typing import Any, TypeVar
 
-from django.db.models import Count, OuterRef, Q, QuerySet, Subquery, Value
-from django.utils import timezone
+from django.db.models import Count, Model, OuterRef, Q, QuerySet, Subquery, Value
 
 from common import municipality
 from history.casekeys import CaseKey
 from history.memo import Memo, Probes
 from organization import rules
 from organization.models import User
+from web.tasks.arrivals import last_written, local_day
+from web.tasks.keys import case_key_of
 from web.tasks.registry import sources_for
-from web.tasks.sources import USERS_A_DAY, Due, Task, TaskSource
+from web.tasks.sources import USERS_A_DAY, Due, Task, TaskSource, row_of
 
 T = TypeVar("T")
 # A key has no history, but its erasure is also written to its case, which outdates the kept tasks.
@@ -58,24 +59,50 @@ class Found:
     def _in_order(self) -> QuerySet | list[Any]:
         if self.items is not None:
             return self.items
-        rows: QuerySet = self.source.read(self.rows)
-        if not self.source.can_return:
-            return rows
-        trail = rows.model.history.filter(id=OuterRef("pk")).order_by("-history_id")
-        return rows.annotate(arrived_at=Subquery(trail.values("history_date")[:1]))
+        rows = _with_arrival(self.source, self.rows)
+        if self.source.can_return:
+            rows = rows.annotate(arrived_at=last_written(rows.model))
+        ordered: QuerySet = self.source.read(rows)
+        return ordered
 
     def _tasks(self, items: list[Any]) -> list[Task]:
         """Each with what it leaves to its source."""
         source, tasks = self.source, []
         for item, task in zip(items, source.tasks(items), strict=True):
             fields: dict[str, Any] = {"verb": task.verb or source.verb, "button": task.button or source.button}
-            if arrived_at := getattr(item, "arrived_at", None):
-                fields["since"] = timezone.localdate(arrived_at)
+            fields["key"], fields["case"] = _keys(source, row_of(item), task)
+            fields["since"] = task.since or _since(source, row_of(item), task)
             if not source.counted_in and not task.verb:
                 is_late = source.late_verb and task.countdown and task.countdown.days < 0
                 fields |= {"verb": source.late_verb, "button": source.late_button, "is_awaited": not is_late}
             tasks.append(replace(task, **fields))
         return tasks
+
+
+def _with_arrival(source: TaskSource, rows: QuerySet) -> QuerySet:
+    arrival = source.arrival(rows.model)
+    if arrival is not None:
+        rows = rows.annotate(arose_at=arrival)
+    return rows
+
+
+def _keys(source: TaskSource, row: Model | None, task: Task) -> tuple[str, str]:
+    """Return the keys of the task and of its case. A task without a row is a case of its own."""
+    if row is None:
+        key = task.key or f"{source.code}:{task.url}"
+        return key, task.case or key
+    return task.key or source.key_of(row), task.case or case_key_of(row, source.case_field)
+
+
+def _since(source: TaskSource, row: Model | None, task: Task) -> date | None:
+    arose_at = getattr(row, "arose_at", None)
+    if source.arose and arose_at:
+        return local_day(arose_at)
+    if arrived_at := getattr(row, "arrived_at", None):
+        return local_day(arrived_at)
+    if task.day and not task.countdown:
+        return task.day
+    return local_day(arose_at)
 
 
 def find(sources: Iterable[TaskSource], *, ahead: bool = False) -> list[Found]:
@@ -127,7 +154,7 @@ def _count(sources: list[TaskSource], own: Callable[[TaskSource], QuerySet]) -> 
 
 
 def _computed(source: TaskSource, rows: QuerySet, ahead: bool) -> Found:
-    read = partial(_kept, source, "items", partial(source.read, rows))
+    read = partial(_kept, source, "items", lambda: source.read(_with_arrival(source, rows)))
     # Sources of one memo share them. They are of one module, so the first has told the home's memo what was read.
     items = source.shared(f"items of {source.memo}", read) if source.memo else read()
     if not (ahead and source.calendar):

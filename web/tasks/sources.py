@@ -8,12 +8,16 @@ from operator import attrgetter, or_
 from typing import Any, TypeVar, cast
 
 from django.db.models import Case, F, Model, QuerySet, When
+from django.db.models.expressions import Combinable
 from django.urls import reverse
 from django.utils.text import Truncator
 
 from common.countdown import Countdown
+from history.models import TrackedModel
 from organization import modules, rules
 from organization.models import Role, User
+from web.tasks.arrivals import first_written
+from web.tasks.keys import case_key_of
 
 T = TypeVar("T")
 WEEK, MONTH = 7, 30
@@ -24,7 +28,7 @@ RETURNED_FIRST: Sequence[Any] = [Case(When(return_reason="", then=1), default=0)
 
 @dataclass(frozen=True)
 class Task:
-    """One row of the home. Without a countdown it gets a target day, counted from `since` or else from `day`."""
+    """One deed. Without a countdown it gets a target day, counted from `since` or else from `day`."""
 
     title: str
     url: str
@@ -36,7 +40,11 @@ class Task:
     button: str = ""  # if not that of its source
     verb: str = ""  # likewise; it makes a row of a source that is only watched the user's task
     is_awaited: bool = False  # the next step is somebody else's
-    since: date | None = None
+    since: date | None = None  # when the duty arose, if its source's `arose` does not say
+    target: date | None = None  # its target day, where that is given and not counted
+    key: str = ""  # by default of its source and its row. Two sources that name the same deed give the same key
+    case: str = ""  # the key of its case, if not by `case_field`. The tasks of one case are one row of the home
+    concerns_head: bool = False  # the head has it at once, although the staff have its source too
     is_unattended: bool = False  # the office has it, because its 課 has no account
 
 
@@ -89,6 +97,7 @@ class TaskSource:
     # For where the permission table also lets others help out: whose task it is, and whose it is not.
     roles: Collection[str] = ()
     except_roles: Collection[str] = ()
+    staff_roles: Collection[str] = (Role.CLERK,)  # to whom the head of their 課 leaves it
 
     # Format strings over `row`. A detail may end in `{late}`, and the calendar may use `{name}`.
     name, detail, calendar_name = "{row}", "", "{name}"
@@ -96,6 +105,9 @@ class TaskSource:
     due = ""  # the field of its day, which may lie across a relation
     counts_down = True  # False: the day is no deadline
     assumed_days = MONTH  # from its arrival to the target day (目安) of a task without a deadline
+    # When the duty arose: a date field of the row, or an expression. By default its day, or else what the trail says.
+    arose: str | Combinable = ""
+    is_last_step = False  # it follows every other task of its case
     button, form = "開く", ""  # `form`: the route of the form that settles it, if that is not on its page
     list_url: Any = ""  # the list of all of them
     is_legal = False  # its days are the law's: its rows come first, and the head is reminded too
@@ -148,6 +160,19 @@ class TaskSource:
         by_day = [F(self.due).asc(nulls_last=True)] if self.due else []
         rows = rows.order_by(*self.ordering or [*by_day, "pk"])
         return rows.select_related(*self.related) if self.related else rows
+
+    def arrival(self, model: type[TrackedModel]) -> Combinable | None:
+        """Return when a row became a task; `read` gets it as `arose_at`. A computed source has no default."""
+        if not isinstance(self.arose, str):
+            return self.arose
+        if self.arose:
+            return F(self.arose)
+        if self.is_computed or self.can_return:
+            return None
+        fields = {field.name: field for field in model._meta.concrete_fields}
+        if self.due in fields and not fields[self.due].null:
+            return None
+        return first_written(model, *fields.keys() & {"status"})
 
     def is_pressing(self, item: Any) -> bool:
         """Of a computed source: whether an item is a task already, or as yet only in the calendar."""
@@ -230,6 +255,10 @@ class TaskSource:
             if "departments" not in fields:
                 fields["departments"] = department_names(row)
             yield Due(category=self.calendar, url=self.url_of(row), **fields)
+
+    def key_of(self, row: Model, code: str = "") -> str:
+        """Return the key of the row's task in this source, or in the one with that `code`."""
+        return f"{code or self.code}:{case_key_of(row)}"
 
     def url_of(self, row: Any) -> str:
         """The page of its case."""

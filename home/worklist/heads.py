@@ -1,0 +1,53 @@
+"""Which tasks a head leaves to the staff of the 課, who have them too."""
+
+from dataclasses import replace
+from datetime import date
+from functools import partial
+
+from history.memo import Memo
+from home.worklist.rows import Row, Tier
+from organization.models import Assignment, Role
+from organization.permissions import RULES
+from organization.permissions.given import GIVEN
+from web.tasks import TaskSource
+
+_STAFF: Memo[set[tuple[int, str]]] = Memo()
+
+
+def is_left_to_staff(source: TaskSource) -> bool:
+    """Return whether the user has this source only as a head, and each of their 課 has staff who have it too."""
+    if Role.HEAD not in source.user.roles_today:
+        return False
+    roles = _staff_roles(source)
+    held = [
+        assignment
+        for action in source.actions
+        for assignment in source.user.assignments_for(action)
+        if assignment.role in Role.values
+    ]
+    if not (roles and held) or any(assignment.role != Role.HEAD or assignment.is_proxy for assignment in held):
+        return False
+    read = partial(_STAFF.get, source.day, partial(_staff, source.day), source.shared("trail", dict))
+    staff = source.shared(f"staff for {source.kept_with or type(source).__module__}", read)
+    return all(any((assignment.department_id, role) in staff for role in roles) for assignment in held)
+
+
+def _staff_roles(source: TaskSource) -> set[str]:
+    roles = set(source.staff_roles)
+    if not GIVEN.keys().isdisjoint(source.actions):
+        roles.add(Role.IT)
+    granted = {role for action in source.actions for role in RULES[action].grants}
+    return roles & granted & set(source.roles or granted)
+
+
+def _staff(day: date) -> set[tuple[int, str]]:
+    assignments = Assignment.objects.as_of(day).filter(user__is_active=True)
+    return set(assignments.order_by().values_list("department", "role").distinct())
+
+
+def as_seen_by_head(row: Row) -> Row:
+    """The head waits for the staff's task until it is late, or a legal deadline is near."""
+    if row.task.is_awaited or row.task.concerns_head or row.days < 0 or row.tier is Tier.LEGAL:
+        return row
+    detail = f"課の担当者が対応します。　{row.task.detail}"
+    return row._replace(task=replace(row.task, is_awaited=True, detail=detail))

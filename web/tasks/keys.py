@@ -1,0 +1,23 @@
+"""The keys that tell cases and tasks apart."""
+
+from typing import cast
+
+from django.db.models import Model
+
+
+def case_key(model: type[Model], pk: object) -> str:
+    """Return the key of a stored case, such as "incidents.incident:45"."""
+    return f"{model._meta.label_lower}:{pk}"
+
+
+def case_key_of(row: Model, field: str = "pk") -> str:
+    """Return the key of `row`, or of the case to which its foreign key `field` leads."""
+    if field == "pk":
+        return case_key(type(row), row.pk)
+    model = cast(type[Model], row._meta.get_field(field).related_model)
+    return case_key(model, row.serializable_value(field))
+
+
+def paper_key(dispatch: int) -> str:
+    """Return the key of the task to issue or send a paper, which its case's source may name too."""
+    return f"paper:{dispatch}"

@@ -6,11 +6,13 @@ from django.db.models import QuerySet
 from django.urls import reverse, reverse_lazy
 from django.utils.text import Truncator
 
+from administration.account_tasks import MissingAccounts
 from administration.layouts.versions import listed
 from files.models import ExposureReview
 from organization.models import AccessChange, Role
 from printing.models import SheetLayout
 from web.tasks import Task, TaskSource, register
+from web.tasks.arrivals import first_written, last_written, local_day
 
 
 @register
@@ -43,13 +45,22 @@ class LayoutsToAdopt(TaskSource):
     def own_rows(self) -> QuerySet:
         return self.rows()
 
-    def read(self, rows: QuerySet) -> list[int]:
-        count = sum(one.adopted_on is None and self.day < (one.valid_to or date.max) for one in listed(self.day))
-        return [count] if count else []
+    def read(self, rows: QuerySet) -> list[tuple[int, date | None]]:
+        layouts = listed(self.day, SheetLayout.objects.annotate(stored_at=first_written(SheetLayout)))
+        defaults = [layout for layout in layouts if not layout.adopted_on and self.day < (layout.valid_to or date.max)]
+        if not defaults:
+            return []
+        stored = filter(None, (vars(layout)["stored_at"] for layout in defaults))
+        return [(len(defaults), local_day(min(stored, default=None)))]
 
-    def task(self, row: int) -> Task:
-        url, detail = reverse("layout_list", query={"state": "default"}), "採用するまでは、初期値の文言で印刷します。"
-        return Task(f"{self.title}（{row:,}件）", url, detail, ("waiting", "未採用"))
+    def task(self, row: tuple[int, date | None]) -> Task:
+        count, since = row
+        url = reverse("layout_list", query={"state": "default"})
+        detail = "採用するまでは、初期値の文言で印刷します。"
+        return Task(f"{self.title}（{count:,}件）", url, detail, ("waiting", "未採用"), since=since)
+
+
+register(MissingAccounts)
 
 
 @register
@@ -64,6 +75,7 @@ class ExposuresToReview(TaskSource):
     actions = ("review_exposures",)
     counted_in = "incident_list"
     queryset = ExposureReview.objects.filter(is_open=True)
+    arose = last_written(ExposureReview)
 
     def task(self, row: ExposureReview) -> Task:
         titles = dict.fromkeys(exposure["title"] for exposure in row.exposures)

@@ -46,6 +46,7 @@ class Point:
     # Of a step: by when its round must be published.
     publish_by: date | None = None
     warning: str = ""  # why that cannot be done
+    since: date | None = None  # when one without a last day arose, where that is known
 
     def urgency(self, day: date) -> tuple[int, date]:
         """What sorts the points of a day: overdue, due without a day, due later."""
@@ -105,12 +106,18 @@ def _after_the_end(work: AssessedWork, ended_on: date, day: date) -> list[Point]
     found = []
     if work.end_notified_on is None:
         found.append(
-            Point(PointKind.END, "事務の終了を個人情報保護委員会へ通知する", "規則第16条", "end_assessed_work")
+            Point(
+                PointKind.END,
+                "事務の終了を個人情報保護委員会へ通知する",
+                "規則第16条",
+                "end_assessed_work",
+                since=ended_on,
+            )
         )
     kept_until = years_after(ended_on, PUBLISHED_YEARS)
     if work.unpublished_on is None and day > kept_until:
         words = f"評価書の公表を終了できる（{format_date(kept_until)}まで公表しました）"
-        found.append(Point(PointKind.END, words, "指針", "end_assessed_work"))
+        found.append(Point(PointKind.END, words, "指針", "end_assessed_work", since=kept_until))
     return found
 
 
@@ -184,10 +191,10 @@ def _after_accident(facts: Facts, day: date) -> list[Point]:
         return []
     words = f"重大事故（{format_date(since)}）があったため、速やかに評価書を修正し、提出して公表する"
     if running is None:
-        return [Point(PointKind.CORRECT, words, "規則第14条第1項", "start_assessment")]
+        return [Point(PointKind.CORRECT, words, "規則第14条第1項", "start_assessment", since=since)]
     if running.occasion == Occasion.CORRECTION and running.submitted_on is None:
         return []  # its own steps are the points
-    return [Point(PointKind.CORRECT, f"{words}（実施中の評価にも反映する）", "規則第14条第1項", "")]
+    return [Point(PointKind.CORRECT, f"{words}（実施中の評価にも反映する）", "規則第14条第1項", "", since=since)]
 
 
 def _possible_accidents(facts: Facts) -> list[Point]:
@@ -213,7 +220,13 @@ def _look(facts: Facts) -> list[Point]:
     look = facts.look
     if look is not None and look.needs_correction and look.looked_on > max(days) and facts.running is None:
         return [
-            Point(PointKind.CORRECT, f"評価書を修正し、提出して公表する（{look}）", "規則第14条", "start_assessment")
+            Point(
+                PointKind.CORRECT,
+                f"評価書を修正し、提出して公表する（{look}）",
+                "規則第14条",
+                "start_assessment",
+                since=look.looked_on,
+            )
         ]
     # A 修正 changes single entries, and is no look at the whole.
     assessed = [known[0] for known in map(known_day, facts.done) if known] or [min(days)]

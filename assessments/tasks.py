@@ -22,6 +22,7 @@ from organization.models import Role
 from organization.permissions.assessments import ASSESSMENTS
 from web.steps import Step, awaited, current
 from web.tasks import Calendar, Due, Task, TaskSource, department_names, register
+from web.tasks.arrivals import first_written, last_written, latest, local_day
 from web.tasks.keys import case_key_of
 from web.tasks.sources import WEEK
 from web.tasks.unattended import IN_ITS_PLACE
@@ -40,6 +41,7 @@ class Assessments(TaskSource):
     name = "{row.name}"
     is_computed, memo = True, code
     calendar = Calendar("assessments", title, 120, actions=actions)
+    arose = first_written(AssessedWork)
 
     def rows(self) -> QuerySet:
         return AssessedWork.objects.as_of(self.day)
@@ -62,7 +64,7 @@ class Assessments(TaskSource):
         running = row.running
         if running and not running.shown and "show_assessment" in may and (running.heard_until or date.min) >= self.day:
             words.append(NOT_POSTED)
-        task = self.line(row.work, state=("accepted", str(point.kind.label)), day=point.last)
+        task = self.line(row.work, state=("accepted", str(point.kind.label)), day=point.last, since=_since(row))
         is_near = task.countdown is not None and task.countdown.days <= WEEK  # its days are the 規則's
         task = replace(task, case=case_key_of(row.work), concerns_head=is_near)
         if step and step.button:
@@ -91,6 +93,17 @@ class Assessments(TaskSource):
             yield from self.entry(row.work, day=point.last, title=title, departments=sharing, part=part)
 
 
+def _since(standing: Standing) -> date | None:
+    """A round's step is owed from the step before, and the first assessment from the registration of its 事務."""
+    point = standing.points[0]
+    running = standing.running
+    if running and point.kind == PointKind.STEP:
+        return latest(running.judged_on, running.heard_until, running.reviewed_on, running.submitted_on)
+    if point.since or standing.done:
+        return point.since
+    return local_day(getattr(standing.work, "arose_at", None))
+
+
 @register
 class PublicRoundsToCorrect(TaskSource):
     """Settled by putting it up again, or by taking it down."""
@@ -99,6 +112,7 @@ class PublicRoundsToCorrect(TaskSource):
     verb, button, assumed_days = "公表ページの意見募集・評価書を更新する", "更新", 0
     actions, counted_in, is_computed = ("show_assessment",), "assessed_work_list", True
     case_field = "work"
+    arose = last_written(Assessment)
 
     def rows(self) -> QuerySet:
         return Assessment.objects.on_site(self.day)

@@ -5,8 +5,8 @@ from dataclasses import replace
 from datetime import date, timedelta
 from typing import Any
 
-from django.db.models import Count, Exists, F, IntegerField, Max, OuterRef, Q, QuerySet, Subquery
-from django.db.models.functions import Coalesce
+from django.db.models import Count, Exists, F, IntegerField, Max, OuterRef, Q, QuerySet, Subquery, Value
+from django.db.models.functions import Coalesce, Least, TruncDate
 from django.urls import reverse, reverse_lazy
 
 from common.countdown import Countdown
@@ -42,12 +42,15 @@ from councils.papers import readiness
 from councils.papers.packet_contents import OUTDATED, is_outdated
 from dispatches.models import Dispatch
 from dispatches.models import Status as DispatchStatus
+from history.models import TrackedModel
 from organization.charge_holders import SECTION_STAFF
 from organization.models import Assignment, Role
+from records.models import Proposal
 from records.sheets.regimes import CRITERIA_CLOSED
 from records.states import Status
 from records.tasks import Proposals, proposals_in
 from web.tasks import Calendar, Due, Task, TaskSource, register
+from web.tasks.arrivals import first_of, first_written, last_of, last_written
 
 _QUARTER = timedelta(days=90)
 # What comes next for the minutes in each state, as verb, button and detail; "": they were not begun.
@@ -134,6 +137,7 @@ class Candidates(Secretariats, Proposals):
     verb, button = "案件を会議に付議する", "付議"
     actions, counted_in = ("decide_proposal",), "meeting_list"
     queryset = candidates(BlockKind.CONSULTATION) | candidates(BlockKind.REPORT)
+    arose = first_written(Proposal, "status")
 
     def task(self, row: Any) -> Task:
         if self.may(["choose_meeting"]):
@@ -346,6 +350,12 @@ class MinutesToCorrect(TaskSource):
     def read(self, rows: QuerySet) -> list[Minutes]:
         return [row for row in rows.filter(meeting__is_public=True) if outdated_headings(row)]
 
+    def arrival(self, model: type[TrackedModel]) -> Coalesce:
+        is_later = Q(history_date__gt=OuterRef("published_at"))
+        meeting = Meeting.history.filter(is_later, id=OuterRef("meeting"))
+        attendance = Attendance.history.filter(is_later, meeting=OuterRef("meeting"))
+        return Coalesce(first_of(meeting), first_of(attendance))
+
 
 @register
 class MeetingsToCorrect(TaskSource):
@@ -372,10 +382,15 @@ class MeetingsToCorrect(TaskSource):
     def task(self, row: Meeting) -> Task:
         return self.line(row, detail="".join(discrepancies(row)))
 
+    def arrival(self, model: type[TrackedModel]) -> Coalesce:
+        undone = Outcome.history.filter(is_undone=True, item__meeting=OuterRef("pk"))
+        mended = Attendance.history.filter(meeting=OuterRef("pk"))
+        return Coalesce(last_of(undone), last_of(mended))
+
 
 @register
 class ProposalsToAccept(Proposals):
-    """A proposal has no term of its own: its days are those until the papers of the next meeting are due."""
+    """A proposal has no term of its own: it is due with the first papers of a meeting after its arrival."""
 
     code, title, order = "to_accept", "審査待ちの案件", 64
     verb, button, form, assumed_days = "案件を審査する", "審査", "accept_proposal", 14
@@ -383,7 +398,8 @@ class ProposalsToAccept(Proposals):
     can_return = True
 
     def read(self, rows: QuerySet) -> QuerySet:
-        meetings = Meeting.objects.filter(status__in=readiness.UNDER_WAY, papers_due_on__gte=self.day)
+        rows = rows.annotate(arrived_on=Least(TruncDate(last_written(Proposal)), Value(self.day)))
+        meetings = Meeting.objects.filter(status__in=readiness.UNDER_WAY, papers_due_on__gte=OuterRef("arrived_on"))
         first = meetings.order_by("papers_due_on").values("papers_due_on")[:1]
         return super().read(rows.annotate(papers_due_on=Subquery(first)))
 
@@ -433,6 +449,7 @@ class FollowUpsToReport(Secretariats):
     actions, counted_in = ("report_followup",), "followup_list"
     name = "{row.task}"
     queryset = FollowUp.objects.filter(status=FollowUpStatus.ANSWERED)
+    arose = "answered_on"
 
     def read(self, rows: QuerySet) -> QuerySet:
         later = Meeting.objects.standing().filter(

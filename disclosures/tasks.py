@@ -10,6 +10,7 @@ from typing import Any
 from django.db.models import BooleanField, Case, Exists, F, OuterRef, Q, QuerySet, When
 from django.urls import reverse, reverse_lazy
 
+from common import fiscal_year
 from common.countdown import Countdown
 from common.wareki import format_date
 from disclosures.appeals.tasks import AppealsUnderWay, StaysToDecide
@@ -44,7 +45,7 @@ from organization import rules
 from organization.permissions.disclosures import DISCLOSURES
 from web.steps import Step, awaited, current
 from web.tasks import Calendar, Due, Task, TaskSource, register
-from web.tasks.arrivals import latest
+from web.tasks.arrivals import last_of, latest
 from web.tasks.keys import paper_key
 from web.tasks.sources import WEEK
 
@@ -135,6 +136,7 @@ class RequestsToDecide(OnOfficeDays):
     related, assumed_days, memo = ["requester_kind"], WEEK, code
     ordering = [F("due_on").asc(nulls_last=True), "-fiscal_year", "-serial"]
     queryset = DisclosureRequest.objects.filter(deadline_runs())
+    arose = "received_on"
 
     def read(self, rows: Any) -> QuerySet:
         return super().read(rows.with_statutory_maximum())
@@ -272,6 +274,10 @@ class RequestsToErase(TaskSource):
     def rows(self) -> QuerySet:
         return DisclosureRequest.objects.kept_long_enough(self.day)
 
+    def task(self, row: Any) -> Task:
+        last_year = fiscal_year.of(row.closed_on) + row.retention_years
+        return self.line(row, since=fiscal_year.first_day(last_year + 1))
+
 
 @register
 class CopiesToCheck(TaskSource):
@@ -283,6 +289,7 @@ class CopiesToCheck(TaskSource):
     queryset = Document.objects.standing().filter(
         pk__in=Copy.objects.filter(state=CopyState.WAITING).values("document")
     )
+    arose = last_of(Copy.history.filter(document=OuterRef("pk"), state=CopyState.WAITING))
 
     def read(self, rows: QuerySet) -> list[Document]:
         """Not a void copy, and not one's own."""

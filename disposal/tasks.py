@@ -1,6 +1,7 @@
 """What waits of the yearly disposal."""
 
 from django.db.models import Exists, Q, QuerySet
+from django.db.models.functions import Coalesce
 from django.urls import reverse
 
 from common import fiscal_year
@@ -85,6 +86,7 @@ class ListsToDecide(TaskSource):
     code, title, order = "disposals_to_decide", "廃棄の決定", 163
     verb, button, form = "廃棄を決定する", "決定", "decide_disposal"
     actions, counted_in = ("decide_disposal",), "disposal_list"
+    arose = Coalesce("due_on", "drawn_up_on")
 
     def rows(self) -> QuerySet:
         rows = Disposal.objects.filter(status=DisposalStatus.OPEN, pk__in=DisposalItem.objects.due().values("disposal"))

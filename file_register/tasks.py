@@ -10,6 +10,7 @@ from common.municipality import localize
 from file_register import duties
 from file_register.copies import SectionNames, TransferredNames
 from file_register.duties import Duty, DutyKind
+from file_register.duty_days import arose_on, with_duty_days
 from file_register.kinds import FileStatus
 from file_register.models import FileActivity, PersonalFileVersion
 from file_register.publication import Outcome
@@ -45,7 +46,8 @@ class FileDuties(Files):
     list_url: Any = reverse_lazy("personal_file_list", query={"duty": 1})
 
     def read(self, rows: QuerySet) -> list[Owed]:
-        versions = super().read(duties.with_facts(rows, self.day).filter(duties.waiting(self.day)))
+        waiting = duties.with_facts(rows, self.day).filter(duties.waiting(self.day))
+        versions = super().read(with_duty_days(waiting, self.day))
         owed = [(version, duty) for version in versions if (duty := duties.judged(version, day=self.day)[1])]
         # What one cause has outdated is one task of the office's.
         for kind, source in ((DutyKind.RENAME, SectionNames), (DutyKind.CORRECT, TransferredNames)):
@@ -62,7 +64,8 @@ class FileDuties(Files):
         detail = f"{version.department.full_name}　{duty.words}"
         label, pk = duty.kind.label, version.pk if duty.kind == DutyKind.RENAME else version.file_id
         step = {"verb": f"ファイル簿の{label}を行う", "button": label, "step_url": reverse(duty.kind.value, args=[pk])}
-        return self.line(version, detail=detail, state=("submitted", label), **step)
+        since = arose_on(version, duty.kind, self.day)
+        return self.line(version, detail=detail, state=("submitted", label), since=since, **step)
 
 
 @register
@@ -78,7 +81,8 @@ class FileDutiesOfTheOffice(FileDuties):
     def task(self, row: Owed) -> Task:
         version, duty = row
         detail = f"{localize('情報公開課が個人情報ファイル簿の')}{duty.kind.label}を行います。"
-        return self.line(version, detail=detail, state=("accepted", f"{duty.kind.label}待ち"))
+        since = arose_on(version, duty.kind, self.day)
+        return self.line(version, detail=detail, state=("accepted", f"{duty.kind.label}待ち"), since=since)
 
 
 @register

@@ -6,10 +6,11 @@ from datetime import date, timedelta
 from typing import Any, cast
 
 from django.db.models import CharField, Count, Exists, OuterRef, Q, QuerySet, Subquery, Value
-from django.db.models.functions import Cast, Concat
+from django.db.models.functions import Cast, Coalesce, Concat
 from django.urls import reverse, reverse_lazy
 
 from common.publication import awaits_upload
+from history.models import TrackedModel
 from incidents.audiences.messages import logs_of
 from incidents.audiences.updates import Update, paper_updates, public_updates, watched
 from incidents.cases.narrowing import TO_FINISH, TO_REPORT
@@ -38,9 +39,11 @@ from incidents.publication.publishing import overtaken, periods, policy_on, sugg
 from incidents.publication.sheets import as_it_stands
 from organization.models import Role
 from web.tasks import Calendar, Due, Task, TaskSource, department_names, register
+from web.tasks.arrivals import first_of, first_written, last_written, latest
 from web.tasks.keys import case_key_of
 
 Owing = tuple[Incident, Duties]
+_UNREAD = TimelineEvent.objects.in_use().filter(is_unread=True)
 _SPREADS = Calendar("spreads", "横展開の照会", 90)
 
 
@@ -71,6 +74,7 @@ class ReportsOwed(TaskSource):
     calendar = Calendar("incidents", "事故の報告", 10)
     related, is_computed = ["department__parent"], True
     queryset = may_owe(Incident.objects.all())
+    arose = first_written(Incident)
 
     def read(self, rows: QuerySet) -> list[Owing]:
         """First those whose day of knowing is not exact: more of their time may have run than it seems."""
@@ -146,6 +150,7 @@ class OwnIncidents(Incidents):
     verb, button, assumed_days = "事故の経緯を入力する", "入力", 7
     actions, except_roles = ("edit_timeline",), [Role.OFFICE]
     list_url = reverse_lazy("incident_list", query={"todo": TO_FINISH})
+    arose = first_written(Incident)
 
     def read(self, rows: QuerySet) -> QuerySet:
         events, measures = (one.objects.in_use().filter(incident=OuterRef("pk")) for one in (TimelineEvent, Measure))
@@ -178,6 +183,7 @@ class DraftsLeft(Incidents):
     code, title, order = "incident_drafts_left", "下書きが残る終了した事故", 17
     verb, button, form, assumed_days = "対応を再開して下書きを処理する", "再開", "reopen_incident", 30
     actions, announces_arrival = ("reopen_incident", "drop_statement"), False
+    arose = "ended_on"
 
     def rows(self) -> QuerySet:
         drafts = Statement.objects.filter(incident=OuterRef("pk"), status=StatementStatus.DRAFT)
@@ -227,7 +233,8 @@ class ReportsToComplete(TaskSource):
     def tasks(self, items: list[Incident]) -> list[Task]:
         found = list(unknown_items().filter(statement__incident__in=items).select_related("statement"))
         headings = {row: [one.heading for one in found if one.statement.incident_id == row.pk] for row in items}
-        return [self.line(row, detail="、".join(headings[row])) for row in items]
+        issued = {section.statement.incident_id: section.statement.issued_on for section in found}
+        return [self.line(row, detail="、".join(headings[row]), since=issued.get(row.pk)) for row in items]
 
 
 @register
@@ -238,6 +245,7 @@ class PublicationsToDo(TaskSource):
     verb, button, assumed_days = "決定した事故の公表を行う", "公表", 0
     actions, counted_in, is_computed = ("publish_incident", "accept_incident"), "incident_list", True
     queryset = unpublished(Incident.objects.all())
+    arose = first_written(Incident, "publication")
 
     def read(self, rows: QuerySet) -> list[tuple[Incident, Task]]:
         applying = DutyAnswer.objects.filter(incident=OuterRef("pk"), reply=DutyReply.YES)
@@ -264,11 +272,23 @@ class PublicationsToDo(TaskSource):
                 task = self.line(case, detail="基準では「まとめて公表」", is_awaited=is_early, **decide)
             else:
                 continue
+            if case.publication != Publication.AT_ONCE and not (told and told.way != Publication.BATCH):
+                task = replace(task, since=_batch_due_from(case, policy.batch_months if policy else 6))
             found.append((case, task))
         return sorted(found, key=lambda item: item[1].is_awaited)
 
     def task(self, row: tuple[Incident, Task]) -> Task:
         return row[1]
+
+
+def _batch_due_from(case: Incident, months: int) -> date | None:
+    """Return the day after the period in which it occurred, or that of its report if it was reported later."""
+    occurred_on = case.occurred_on.start
+    if occurred_on is None:
+        return case.filed_on
+    around = periods(occurred_on + timedelta(days=31 * months), months)
+    last = min(period.last for period in around if period.last >= occurred_on)
+    return latest(last + timedelta(days=1), case.filed_on)
 
 
 @register
@@ -300,6 +320,7 @@ class PublicationsToCorrect(TaskSource):
     is_computed = True
     related = ["kind"]
     queryset = Incident.objects.filter(published_facts__isnull=False)
+    arose = last_written(Incident)
 
     def read(self, rows: QuerySet) -> list[tuple[Incident, Update]]:
         return [(case, update) for case in super().read(rows) for update in public_updates(case) if update.is_task]
@@ -324,6 +345,7 @@ class UpdatesOwed(TaskSource):
     is_computed = True
     can_return = True
     queryset = watched(Incident.objects.all())
+    arose = last_written(Incident)
 
     def read(self, rows: QuerySet) -> list[tuple[Incident, Update]]:
         cases = list(super().read(rows))
@@ -348,7 +370,8 @@ class NewFactsToReview(Incidents):
     form = "review_new_facts"
     actions = ("review_new_facts",)
     announces_arrival = False  # the service notifies at once
-    queryset = Incident.objects.filter(pk__in=TimelineEvent.objects.in_use().filter(is_unread=True).values("incident"))
+    queryset = Incident.objects.filter(pk__in=_UNREAD.values("incident"))
+    arose = Subquery(_UNREAD.filter(incident=OuterRef("pk")).order_by("pk").values(at=last_written(TimelineEvent))[:1])
 
 
 @register
@@ -362,13 +385,20 @@ class OutdatedTables(TaskSource):
 
     def rows(self) -> QuerySet:
         """Only those are compared of whose year an incident was written since, or a kind was edited."""
+        incidents, kinds = self._later_writes()
+        return YearlyTable.objects.filter(Exists(incidents) | Exists(kinds), printed__isnull=False)
+
+    def arrival(self, model: type[TrackedModel]) -> Coalesce:
+        return Coalesce(*map(first_of, self._later_writes()))
+
+    def _later_writes(self) -> tuple[QuerySet, QuerySet]:
         year, trail = OuterRef(OuterRef("fiscal_year")), Incident.history
         span = Cast(year, CharField()), Concat(Cast(year + 1, CharField()), Value("-04"))
         saved = YearlyTable.history.filter(id=OuterRef(OuterRef("pk"))).order_by("-history_id").values("history_date")
         of_year = trail.filter(id=OuterRef("id"), occurred_on__start__gte=span[0], occurred_on__start__lt=span[1])
         since = trail.filter(Exists(of_year), history_date__gt=saved[:1])
         kinds = IncidentKind.history.filter(history_type="~", history_date__gt=saved[:1])
-        return YearlyTable.objects.filter(Exists(since) | Exists(kinds), printed__isnull=False)
+        return since, kinds
 
     def read(self, rows: QuerySet) -> list[YearlyTable]:
         return [row for row in rows if row.printed["rows"] != as_it_stands(row)["rows"]]

@@ -1,21 +1,28 @@
 """What was meant for the public and has not reached it, or has reached it and is no longer true."""
 
 from collections import Counter
+from datetime import date
 from typing import NamedTuple
 
-from django.db.models import Exists, QuerySet
+from django.db.models import Exists, Q, QuerySet, Subquery
 from django.urls import reverse
 
+from assessments.models import Assessment
 from common import municipality, publication
+from councils.models import Minutes
+from file_register.models import PublicEntry
+from incidents.models import YearlyTable
 from organization import modules
 from organization.models import Role, Ward
+from organization.permissions.public import PUBLISHING
 from public.models import PublicPolicy
 from public.site import changes
 from reports import errata
 from reports.corrections import corrections
-from reports.models import AnnualReport
+from reports.models import AnnualReport, Erratum
 from reports.provenance import Declarations
 from web.tasks import Task, TaskSource, register
+from web.tasks.arrivals import local_day
 
 
 @register
@@ -76,6 +83,17 @@ class _Update(NamedTuple):
     pending: list[changes.Change]
 
 
+def _first_unsent() -> date | None:
+    """Return the day of the first publication that the uploaded copy lacks."""
+    exported_at = Subquery(changes.uploads().values("exported_at")[:1])
+    is_unsent = Q(history_date__gt=exported_at) | Q(~Exists(changes.uploads()))
+    first, *others = (
+        model.history.filter(is_unsent, action__in=PUBLISHING).order_by().values_list("history_date", flat=True)
+        for model in (PublicEntry, Minutes, YearlyTable, Erratum, Assessment)
+    )
+    return local_day(first.union(*others).order_by("history_date").first())
+
+
 @register
 class SiteToUpdate(_SiteTask):
     """One task for all that differs. It is registered twice, and only one of the two has it."""
@@ -98,12 +116,12 @@ class SiteToUpdate(_SiteTask):
         counts, first = Counter(change.kind for change in row.pending), row.pending[0]
         detail = "、".join(f"{kind.label}{counts[kind]:,}件" for kind in reversed(changes.Kind) if counts[kind])
         if not self.is_urgent:
-            return Task(self.title, reverse("site_status"), detail, ("waiting", "未更新"))
+            return Task(self.title, reverse("site_status"), detail, ("waiting", "未更新"), since=_first_unsent())
         detail += f"（{first.page.label}の{first.kind.label}を含む）"
-        return Task(self.title, reverse("site_status"), detail, ("found", "至急"), countdown=self.countdown(self.day))
+        return Task(self.title, reverse("site_status"), detail, ("found", "至急"))
 
 
-register(SiteToUpdate, is_urgent=True)
+register(SiteToUpdate, is_urgent=True, assumed_days=0)
 
 
 @register

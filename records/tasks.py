@@ -13,17 +13,18 @@ from django.urls import reverse, reverse_lazy
 from django.utils import timezone
 from django.utils.text import Truncator
 
+from common import fiscal_year
 from common.wareki import format_date
 from organization import modules, rules
-from organization.charge_holders import unstaffed
-from organization.models import Department, Role
+from organization.charge_holders import staffed, unstaffed
+from organization.models import Assignment, Department, Role
 from organization.models.departments import heir_for
 from records import models
 from records.contracts import yearly_contracts
 from records.contracts.inspections import Inspection, next_inspections
 from records.importing.services.completing import incomplete_proposals
 from records.models import Confirmation, Inquiry, Proposal, SheetStatus, Survey, SurveySheet, SurveyStatus
-from records.models.renewals import BatchStatus, table_url
+from records.models.renewals import BatchStatus, RenewalChoice, table_url
 from records.planning.registrations import awaits_department, awaits_office, unnumbered_activities
 from records.register.services.endings import ending, reminder_days
 from records.review.inquiring import questions
@@ -32,8 +33,10 @@ from records.states import UNDECIDED, Status
 from records.surveys.surveys import unasked_count
 from registry.tasks import Activities
 from web.tasks import Calendar, Drafts, Due, Task, TaskSource, register
-from web.tasks.keys import case_key
+from web.tasks.arrivals import last_written
+from web.tasks.keys import case_key, case_key_of
 from web.tasks.sources import MONTH, RETURNED_FIRST
+from web.tasks.unattended import awaiting_account
 
 AHEAD = 366  # days for which the calendar has the ends of periods
 _SURVEYS = Calendar("surveys", "状況調査", 80)
@@ -68,6 +71,9 @@ class ProvisionsToConfirm(TaskSource):
     def task(self, row: Any) -> Task:
         return self.line(row, state=(row.status, row.get_confirmation_display()))
 
+    def acting_department(self, row: models.OutOfPurposeUseVersion) -> Department | None:
+        return row.providing_department
+
 
 @register
 class InquiriesToAnswer(TaskSource):
@@ -86,6 +92,9 @@ class InquiriesToAnswer(TaskSource):
         detail = f"{row.asking_words}から：{Truncator(row.first_text).chars(60)}"
         state = "submitted", row.get_state_display()
         return self.line(row, detail=detail, state=state, day=timezone.localdate(row.asked_at))
+
+    def acting_department(self, row: Inquiry) -> Department | None:
+        return row.provider if row.waits_for == models.Party.PROVIDER else row.proposal.owner
 
 
 @register
@@ -183,8 +192,19 @@ class OwnDrafts(ProposalDrafts):
     def task(self, row: Any) -> Task:
         if row.written_by_id in self.user.writer_ids_today:
             return self.line(row, key=self.key_of(row, ProposalDrafts.code))
-        detail = "課に担当のアカウントがないため、承認依頼ができません。管理者に利用者の登録を依頼してください。"
-        return replace(self.line(row), verb="担当の登録を依頼する", detail=detail, button="確認", step_url="")
+        return awaiting_account(self.line(row))
+
+    def can_be_blocked(self) -> bool:
+        return True
+
+    def blocked_rows(self) -> QuerySet:
+        heads = Assignment.objects.as_of(self.day).filter(role=Role.HEAD, user__is_active=True)
+        drafts = self.rows().filter(status=Status.DRAFT).exclude(written_by__in=heads.values("user"))
+        has_head = Proposal.owned_by(staffed([Role.HEAD], self.day))
+        return drafts.filter(has_head, Proposal.owned_by(unstaffed([Role.CLERK], self.day)))
+
+    def acting_role(self, row: Proposal) -> Role:
+        return Role.CLERK
 
 
 @register
@@ -308,6 +328,13 @@ class DueContracts:
         return table_url(self.department)
 
 
+def _not_with_the_head(due: DueContracts) -> DueContracts:
+    if due.batch is None or due.batch.status == BatchStatus.DRAFT:
+        return due
+    chosen = set(due.batch.lines.exclude(choice=RenewalChoice.NONE).values_list("record", flat=True))
+    return replace(due, contracts=[contract for contract in due.contracts if contract.record.pk not in chosen])
+
+
 @register
 class ContractsToRenew(TaskSource):
     """One task for each department, however many contracts it has."""
@@ -329,13 +356,21 @@ class ContractsToRenew(TaskSource):
                 heirs[owner] = heir_for(self.user, owner, self.day)
             found.setdefault(heirs[owner], []).append(contract)
         items = [DueContracts(one, its, yearly_contracts.open_batch(one, self.day)) for one, its in found.items()]
-        return [item for item in items if not item.batch or item.batch.status == BatchStatus.DRAFT]
+        return [item for item in map(_not_with_the_head, items) if item.contracts]
 
     def task(self, row: DueContracts) -> Task:
         state = row.batch.shown_state if row.batch else ("waiting", "未入力")
         earliest = "最も早いものは" if row.contracts[-1].last_day != row.last_day else ""
         detail = f"外部委託{len(row.contracts)}件　{earliest}{format_date(row.last_day)}まで"
-        return self.line(row, detail=detail, state=state)
+        key = f"{self.code}:{row.department.pk}:{fiscal_year.of(row.last_day)}"
+        task = self.line(row, detail=detail, state=state, key=key)
+        if row.batch is None:
+            return task
+        task = replace(task, case=case_key_of(row.batch), concerns_head=row.batch.written_by_id == self.user.pk)
+        if row.batch.status == BatchStatus.DRAFT:
+            return task
+        detail += "　承認依頼に含まれていません。依頼中の年度更新の承認、差戻しまたは取下げの後に入力できます。"
+        return replace(task, detail=detail, state=("waiting", "未入力"), button="確認")
 
 
 @register
@@ -348,6 +383,7 @@ class EmptyRenewals(TaskSource):
     detail, related = "更新する契約が残っていません。", ["department__parent"]
     is_computed, announces_arrival = True, False
     queryset = models.RenewalBatch.objects.filter(status=BatchStatus.DRAFT)
+    arose = last_written(models.RenewalBatch)
 
     def read(self, rows: QuerySet) -> list[models.RenewalBatch]:
         return [one for one in super().read(rows) if not yearly_contracts.contracts_of(one.department, self.day)]

@@ -15,6 +15,7 @@ from django.core import signing
 from django.http import HttpRequest, HttpResponse
 from django.utils import timezone
 
+from history.request_writes import watch_writes
 from organization.permissions import RULES
 from organization.permissions.grants import EDITS
 
@@ -47,14 +48,17 @@ def known(request: HttpRequest) -> int | None:
 
 
 class MenuCountsMiddleware:
-    """Stores a remembered count, and takes a task off it with each step."""
+    """Stores a remembered count, and takes a task off it with each step that the audit trail confirms."""
 
     def __init__(self, get_response: Callable[[HttpRequest], HttpResponse]) -> None:
         self.get_response = get_response
 
     def __call__(self, request: HttpRequest) -> HttpResponse:
-        response = self.get_response(request)
-        count = _after_step(request, response) if is_step(request, response) else getattr(request, _ATTRIBUTE, None)
+        with watch_writes() as writes:
+            response = self.get_response(request)
+        count = getattr(request, _ATTRIBUTE, None)
+        if is_step(request, response) and (lowered := _after_step(request, response)) and writes.were_kept():
+            count = lowered
         if count:
             value, is_secure = signing.dumps(count, salt=_salt(request)), settings.SESSION_COOKIE_SECURE
             response.set_cookie(settings.COUNTS_COOKIE_NAME, value, secure=is_secure, httponly=True, samesite="Lax")
@@ -62,7 +66,7 @@ class MenuCountsMiddleware:
 
 
 def is_step(request: HttpRequest, response: HttpResponse) -> bool:
-    """Whether the request may have settled a task: a write that succeeded, and is not a mere edit."""
+    """Whether the request may have settled a task: it redirects, as a refusal may too, and is no mere edit."""
     if request.method in {"GET", "HEAD"} or not response.has_header("Location") or hasattr(request, _KEEPS):
         return False
     rule = RULES.get(request.resolver_match.url_name or "") if request.resolver_match else None

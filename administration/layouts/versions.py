@@ -5,6 +5,8 @@ from datetime import date
 from itertools import groupby
 from operator import attrgetter
 
+from django.db.models import QuerySet
+
 from common import municipality
 from organization import modules
 from printing.catalog import all_sheets
@@ -18,9 +20,11 @@ def in_use_or_next(versions: Sequence[SheetLayout], day: date) -> SheetLayout:
     return next((one for one in versions if day < (one.valid_to or date.max)), versions[-1])
 
 
-def listed(day: date) -> list[SheetLayout]:
+def listed(day: date, stored: QuerySet[SheetLayout] | None = None) -> list[SheetLayout]:
     """One version of each layout, without the pattern of the own letters and other municipalities' papers."""
-    by_code = groupby(SheetLayout.objects.exclude(code=OWN_LETTER), key=attrgetter("code"))
+    if stored is None:
+        stored = SheetLayout.objects.all()
+    by_code = groupby(stored.exclude(code=OWN_LETTER), key=attrgetter("code"))
     ours = municipality.current().name
     layouts = [in_use_or_next(list(versions), day) for _, versions in by_code]
     return [one for one in layouts if (not ours or _ward_of(one) in {None, ours}) and is_on(one.code)]

@@ -3,7 +3,8 @@
 from datetime import date
 from typing import Any
 
-from django.db.models import Exists, OuterRef, Q, QuerySet
+from django.db.models import Exists, OuterRef, Q, QuerySet, Subquery
+from django.db.models.functions import Coalesce
 from django.urls import reverse
 
 from disclosures.appeals.deeds import first_deed, next_deed, paper_fields, unsent_notices
@@ -23,6 +24,9 @@ from disclosures.deadlines.notices import deadline_runs
 from disclosures.models import Appeal, AppealEvent, AppealParty, DisclosureRequest, EventKind, RequestStatus
 from dispatches.models import Approval
 from web.tasks import Task, TaskSource
+
+_LAST_EVENT = Coalesce("ruled_on", "reported_on", "consulted_on", "filed_on")
+_LAST_EVENTS = Appeal.objects.standing().filter(case=OuterRef("pk")).values(day=_LAST_EVENT)
 
 
 class StaysToDecide(TaskSource):
@@ -69,6 +73,7 @@ class AppealsUnderWay(TaskSource):
     counted_in = "request_list"
     name = "{row}の審査請求"
     detail = "審理、裁決または裁決後の通知が残っています。"
+    arose = Subquery(_LAST_EVENTS.order_by("-day")[:1])
 
     def rows(self) -> QuerySet:
         decided = DisclosureRequest.objects.filter(~Q(status=RequestStatus.OPEN) | ~deadline_runs(), erased_on=None)

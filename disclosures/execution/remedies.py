@@ -33,7 +33,8 @@ def _is_after(day: Subquery | Coalesce, done: str) -> Q:
 
 
 # Conditions on referrals and on outcomes, for lists and tasks; `Remedy.is_owed` says the same of one holder.
-OWED_BY_DEPARTMENT = Q(is_held=True) & _is_after(Subquery(_OF_REFERRAL.values("day")), "remedied_on")
+REFERRAL_GRANTED_ON = Subquery(_OF_REFERRAL.values("day"))
+OWED_BY_DEPARTMENT = Q(is_held=True) & _is_after(REFERRAL_GRANTED_ON, "remedied_on")
 _OF_THE_OFFICE = Q(~Exists(_HOLDING.filter(case=OuterRef("case"))), is_replaced=False)
 OWED_BY_OFFICE = _OF_THE_OFFICE & _is_after(_GRANTED_ON, "case__remedied_on")
 

@@ -1,6 +1,6 @@
 """What a department has to do after a decision."""
 
-from disclosures.execution.remedies import OWED_BY_DEPARTMENT
+from disclosures.execution.remedies import OWED_BY_DEPARTMENT, REFERRAL_GRANTED_ON
 from disclosures.models import Referral
 from web.tasks import Task, TaskSource
 
@@ -13,6 +13,7 @@ class RemediesToRecord(TaskSource):
     related, assumed_days = ["case", "department"], 7
     queryset = Referral.objects.standing().filter(OWED_BY_DEPARTMENT)
     case_field = "case"
+    arose = REFERRAL_GRANTED_ON
 
     def task(self, row: Referral) -> Task:
         return self.line(row, state=("submitted", "実施待ち"))

@@ -60,6 +60,7 @@ def pending(day: date) -> QuerySet[OutsourcingVersion]:
     """Those that have left the task 年度更新 for an undecided change or end, or for the head's approval."""
     undecided = OutsourcingVersion.objects.filter(replaces=OuterRef("pk"), status__in=UNDECIDED, valid_from=None)
     lines = RenewalLine.objects.filter(record=OuterRef("pk"), batch__status=BatchStatus.AWAITING_HEAD)
+    lines = lines.exclude(choice=RenewalChoice.NONE)
     is_requested = Exists(lines) & Exists(candidates(day).filter(pk=OuterRef("pk")))
     return _running_out(day).filter(Exists(undecided.exclude(end_in_effect())) | is_requested)
 

@@ -66,7 +66,7 @@ class MissingSheets(RecordRule):
             url = reverse("find_procedures", query=answers)
             start = Remedy(f"{self.called.short}の手続を始める", "create_proposal", row.owner, url)
             words = f"{REASONS[self.called.code]}、{self.called.label}が必要ですが、登録されていません。"
-            since = row.valid_from or self.kind.period(row)[0] or day
+            since = row.valid_from or self.kind.period(row)[0] or row.proposal.form_date or day
             yield Misfit(self, row, words, [partner_key(partner)], since, [start])
 
     def _sheets(self, day: date) -> QuerySet:

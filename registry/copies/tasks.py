@@ -1,12 +1,15 @@
 """One task for each change of a source. In a module of its own, so that no other task is read again with it."""
 
-from django.db.models import QuerySet
+from datetime import date
+
+from django.db.models import Max, QuerySet
 from django.urls import reverse_lazy
 
 from registry.copies import queries
 from registry.copies.sources import Cause, Entry
 from registry.models import EntryUpdate
 from web.tasks import Task, TaskSource
+from web.tasks.arrivals import latest
 
 Item = tuple[Cause, list[Entry]]
 
@@ -29,4 +32,10 @@ class OutdatedCopies(TaskSource):
     def task(self, row: Item) -> Task:
         cause, entries = row
         detail = f"{queries.counted(entries)}が、変更前の記載のままです。"
-        return Task(cause.title, cause.url, detail, ("submitted", "未反映"), since=cause.since)
+        return Task(cause.title, cause.url, detail, ("submitted", "未反映"), since=cause.since or _saved_on(entries))
+
+
+def _saved_on(entries: list[Entry]) -> date | None:
+    """Return when a source without a day of its own was last saved."""
+    models = entries[0].source.saved_in
+    return latest(*(model.history.aggregate(at=Max("history_date"))["at"] for model in models))

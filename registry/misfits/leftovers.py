@@ -23,6 +23,7 @@ class Leftovers(Rule):
     relation = "業務"  # what the activity is to the row
     advice: str
     notice = timedelta(days=30)  # so long before the abolition they become tasks, since ending them takes time
+    is_foreseen = True
 
     def hanging_on(self, activities: Any, day: date) -> QuerySet:
         """The rows that name one of `activities` (keys, or a queryset of keys) and are not over on `day`."""

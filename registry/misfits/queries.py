@@ -17,8 +17,11 @@ from organization import rules as permissions
 from organization.models import Role, User
 from registry.misfits.rules import Misfit, Remedy, Rule, all_rules
 from registry.models import Dismissal
+from web.tasks.arrivals import first_written
 from web.tasks.sources import USERS_A_DAY
 
+OWN = "own"
+WATCHED = "watched"
 _SUSPECTS = Probes(room=USERS_A_DAY)
 _FOUND: Memo[list[Misfit]] = Memo(room=USERS_A_DAY)
 _SIFTED: Memo[set[int]] = Memo()
@@ -77,6 +80,7 @@ def of_user(user: User, day: date, trail: dict[int, Any] | None = None) -> list[
 
     def read(rule: Rule) -> list[Misfit]:
         rows = _owned(rule, departments, day)
+        rows = rows.annotate(entered_at=first_written(rule.model))
         if rule.is_sifted:
             rows = rows.filter(pk__in=_SIFTED.get((day, rule.code), partial(rule.sift, _rows(rule, day), day), trail))
         return [one for one in _misfits(rule, rows, day, user) if one.since is not None and one.is_visible]
@@ -89,6 +93,16 @@ def of_user(user: User, day: date, trail: dict[int, Any] | None = None) -> list[
 def own_departments(user: User) -> set[int]:
     """Those for which the user works as a clerk or a head."""
     return user.departments_of(one for one in user.assignments_today if one.role in (Role.CLERK, Role.HEAD))
+
+
+def task_side(user: User, own: Collection[int], misfit: Misfit) -> str:
+    """Return whether it is the user's OWN task or WATCHED; empty where the home does not count it."""
+    if misfit.dismissal:
+        return ""
+    is_offices = Role.OFFICE in user.roles_today and (misfit.for_office or not misfit.departments)
+    if is_offices or any(department.pk in own for department in misfit.departments):
+        return "" if misfit.rule.has_other_task else OWN
+    return "" if misfit.is_submitted else WATCHED
 
 
 def of_row(rule: Rule, row: Any, day: date, reader: Actor) -> Misfit | None:

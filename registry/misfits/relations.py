@@ -27,6 +27,7 @@ class Relation(Rule):
 
     identity: str  # the foreign key from a version to its entry
     is_sifted = True
+    is_foreseen = True
 
     def __init__(self, code: str, shape: Shape) -> None:
         self.code, self.shape, self.label, self.is_deadline = code, shape, shape.label, shape.is_deadline

@@ -112,6 +112,7 @@ class Rule:
     audited_in: str  # the `audits.models.Register` whose item shows it
     is_supervision = False  # only an audit item worded under the Act asks for it
     is_deadline = False  # it had to be settled before `since`, so its task is overdue from then
+    is_foreseen = False  # it can be known before `since`, so the day before is its day, also once that has passed
     has_other_task = False  # the home of the row's department asks for the same already
     is_sifted = False  # most of its `rows` may fit, so the homes read only those that `sift` gives
     case_field = "pk"  # the foreign key to what has the page, where the row is a version of that

@@ -4,7 +4,7 @@ from collections import defaultdict
 from collections.abc import Sequence
 from dataclasses import replace
 from datetime import date, timedelta
-from typing import NamedTuple
+from typing import NamedTuple, cast
 
 from django.db.models import QuerySet
 from django.urls import reverse, reverse_lazy
@@ -15,6 +15,8 @@ from registry.misfits import queries
 from registry.misfits.rules import CHANGE, OFFICE, Misfit
 from registry.models import Dismissal
 from web.tasks import Task, TaskSource
+from web.tasks.arrivals import local_day
+from web.tasks.keys import case_key_of
 
 
 class Line(NamedTuple):
@@ -42,18 +44,16 @@ class Misfits(TaskSource):
         own, is_office = queries.own_departments(self.user), Role.OFFICE in self.user.roles_today
         together: dict[tuple[bool, str], list[Misfit]] = defaultdict(list)
         for one in queries.of_user(self.user, self.day, self.shared("trail", dict)):
-            if one.dismissal is None:
-                is_own = any(department.pk in own for department in one.departments)
-                is_own |= is_office and (one.for_office or not one.departments)
-                is_repeated = one.rule.has_other_task if is_own else one.is_submitted
-                if not is_repeated:
-                    together[is_own, _line_key(one)].append(one)
+            if side := queries.task_side(self.user, own, one):
+                together[side == queries.OWN, _line_key(one, side)].append(one)
         for (mine, key), its in list(together.items()):
             if key and len(urls := {one.url for one in its}) == 1 and key not in urls:  # the only row of its cause
                 together[mine, its[0].url] += together.pop((mine, key))
         waited_for = {CHANGE} if is_office else {CHANGE, OFFICE}
         lines = [
-            Line(mine, _task(its, self.day, waited_for), _department(its)) if url else Line(mine, _summary(its))
+            Line(mine, _task(its, url, self.day, waited_for), _department(its))
+            if url
+            else Line(mine, _summary(its, mine))
             for (mine, url), its in together.items()
         ]
         # The summary is never cut off, and the nearest deadlines follow it.
@@ -77,10 +77,10 @@ class WatchedMisfits(Misfits):
         return not item.is_own
 
 
-def _line_key(misfit: Misfit) -> str:
+def _line_key(misfit: Misfit, side: str) -> str:
     if misfit.is_inherited:
         return ""
-    return reverse("misfit_list", query={"cause": misfit.cause.key}) if misfit.cause else misfit.url
+    return reverse("misfit_list", query={"cause": misfit.cause.key, "task": side}) if misfit.cause else misfit.url
 
 
 def _department(misfits: Sequence[Misfit]) -> str:
@@ -89,21 +89,34 @@ def _department(misfits: Sequence[Misfit]) -> str:
     return names.pop() if len(names) == 1 else ""
 
 
-def _task(misfits: Sequence[Misfit], day: date, waited_for: set[str]) -> Task:
+def _task(misfits: Sequence[Misfit], url: str, day: date, waited_for: set[str]) -> Task:
     first = misfits[0]
     detail = f"{first.department_names}　{''.join(one.words for one in misfits)}".strip()
-    dated = [one.since for one in misfits if one.since and (one.rule.is_deadline or one.since > day)]
-    due = min(dated) - timedelta(days=1) if dated else None
-    state, countdown = ("submitted", first.rule.label), Countdown.to(due, day) if due else None
+    deadlines = [misfit for misfit in misfits if misfit.rule.is_deadline]
+    due = min(map(_due, deadlines or misfits))
+    is_ahead = due >= day and any(misfit.rule.is_foreseen and _due(misfit) == due for misfit in misfits)
+    state = "submitted", first.rule.label
     is_awaited = all(one.waits_for in waited_for for one in misfits)
-    task = Task(first.title, first.url, detail, state, due or first.since, countdown, is_awaited=is_awaited)
-    if first.cause is None or (count := len({one.url for one in misfits})) == 1:
-        return task
+    task = Task(first.title, first.url, detail, state, due, is_awaited=is_awaited, target=due)
+    if deadlines or is_ahead:
+        task = replace(task, countdown=Countdown.to(due, day))
+    if first.cause is None or len({misfit.url for misfit in misfits}) == 1:
+        return replace(task, case=case_key_of(first.row, first.rule.case_field))
+    count = len(misfits)
     detail = f"{_department(misfits)}　{first.title}　ほか{count - 1:,}件".strip()
-    return replace(task, title=f"{first.cause.title}（{count:,}件）", url=_line_key(first), detail=detail)
+    return replace(task, title=f"{first.cause.title}（{count:,}件）", url=url, detail=detail)
 
 
-def _summary(misfits: Sequence[Misfit]) -> Task:
-    url, count = reverse("misfit_list", query={"state": "migrated"}), len(misfits)
+def _due(misfit: Misfit) -> date:
+    since = cast(date, misfit.since)  # a mere warning, which has none, is no task
+    if misfit.rule.is_deadline or misfit.rule.is_foreseen:
+        return since - timedelta(days=1)
+    return since + timedelta(days=Misfits.assumed_days)
+
+
+def _summary(misfits: Sequence[Misfit], is_own: bool) -> Task:
+    url = reverse("misfit_list", query={"state": "migrated", "task": queries.OWN if is_own else queries.WATCHED})
+    count = len(misfits)
+    since = min(filter(None, (local_day(getattr(misfit.row, "entered_at", None)) for misfit in misfits)), default=None)
     detail = misfits[0].title + (f"　ほか{count - 1:,}件" if count > 1 else "")
-    return Task(f"移行した記録の確認（{count:,}件）", url, detail, ("migrated", "移行"))
+    return Task(f"移行した記録の確認（{count:,}件）", url, detail, ("migrated", "移行"), since=since)

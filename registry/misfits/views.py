@@ -42,6 +42,7 @@ class MisfitListView(ListView):
     filters = [
         ChipFilter("state", choices=[("", "未対応"), ("migrated", "移行時からのもの"), ("dismissed", "対応不要")]),
         CauseFilter("cause", "原因", pattern="[a-z0-9_-]{1,60}"),
+        ParameterFilter("task", "対応", [(queries.OWN, "自分の要対応"), (queries.WATCHED, "所管課の対応待ち")]),
     ]
 
     def get_columns(self) -> list[Column]:
@@ -60,6 +61,11 @@ class MisfitListView(ListView):
         found = _FOUND.get(key, lambda: queries.of_user(self.user, self.today))
         if cause := self.values.get("cause"):
             found = [one for one in found if one.cause and one.cause.key == cause]
+        if side := self.values.get("task"):
+            own = queries.own_departments(self.user)
+            found = [misfit for misfit in found if queries.task_side(self.user, own, misfit) == side]
+            if cause:  # the home counts the inherited ones in a row of their own
+                found = [misfit for misfit in found if not misfit.is_inherited]
         self.counts = {("state", state): sum(map(holds, found)) for state, holds in _STATES.items()}
         return list(filter(_STATES[self.values.get("state", "")], found))
 

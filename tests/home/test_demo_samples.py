@@ -145,6 +145,12 @@ def check_homes(today):
             step = client.get(task.step_url or task.url)
             step = client.get(step["Location"]) if "Location" in step else step
             assert step.status_code == 200, (user, task)
+            assert "令和3年度" not in task.title or source.code != "appeals"
+        for row in (row for pile in page.context["inbox"] for row in pile.rows):
+            if row.folded:
+                assert client.get(row.task.url).context["total"] == row.size, row.task
+            elif count := re.search(r"（(\d+)件）$", row.task.title):
+                assert client.get(row.task.url).context["list"]["pager"].total == int(count[1]), row.task
         assert [due.title for due in dues(user, today) if (today - due.day).days > 60] == [], user
 
 

@@ -113,7 +113,7 @@ def test_one_task_lists_what_differs_and_is_urgent_for_a_withdrawal(office):
     remove_file_entry(gone.file, on=LATER, reason="保有をやめた", actor=SYSTEM)
     assert pending() == [("removed", "廃止予定", True), ("changed", "相談", False), ("new", "新設", False)]
     (task,) = tasks(office, "site_update")
-    assert (task.state[1], task.countdown.days) == ("至急", 0)
+    assert (task.state[1], task.since) == ("至急", None)
     services.record_site_upload(export, actor=office)  # it was made before the withdrawal
     assert pending() == [("removed", "廃止予定", True)]
     put_up()

@@ -163,7 +163,7 @@ def test_a_migrated_file_joins_the_one_task_unless_its_activity_was_abolished_si
     ward.file.refresh_from_db()
     ward.file.is_migrated = True
     ward.file.save_as(SYSTEM, action="register_personal_file")
-    version, listed = abolish(ward), f"{reverse('misfit_list')}?state=migrated"
+    version, listed = abolish(ward), f"{reverse('misfit_list')}?state=migrated&task=own"
     assert set(tasks(ward.office)) == urls(ward.work, ward.proposal) | {listed}
     correct_activity_abolition(version, on=timezone.localdate(), reason=REASON, actor=ward.office)
     assert set(tasks(ward.office)) == urls(ward.work, ward.proposal, ward.file)
@@ -426,7 +426,7 @@ def test_migrated_records_are_one_task_with_a_count_and_more_of_them_cost_no_mor
         end_transaction()
         return statements(lambda: client.get(listed)), statements(lambda: client.get(listed))
 
-    client, listed = browser(ward.clerk), f"{reverse('misfit_list')}?state=migrated"
+    client, listed = browser(ward.clerk), f"{reverse('misfit_list')}?state=migrated&task=own"
     client.get(reverse("home"))
     migrate(0)
     queries()  # a write first, so that `history.memo` keeps nothing that an earlier test has left

@@ -302,7 +302,7 @@ def test_a_start_that_is_put_off_is_told_to_both_until_the_activity_has_begun(wa
 def test_misfits_of_one_cause_are_one_row_that_leads_to_their_list(ward):
     records = [accept(sheet(ward, kind, starts=ahead(5), number_data="")) for kind in (OUTSOURCING, LINKAGE)]
     accept(file_of(ward, items="病歴"))
-    url = f"{reverse('misfit_list')}?cause=unconfirmed"
+    url = f"{reverse('misfit_list')}?cause=unconfirmed&task=own"
     assert (len(tasks(ward.clerk)), tasks(ward.clerk)[url].title[-4:]) == (2, "（2件）")
     assert {one.row for one in browser(ward.clerk).get(url).context["rows"]} == {*records}
     confirm_data_categories(records[0], sensitive_data="no", number_data="none", lock=records[0].lock, actor=ward.clerk)

@@ -423,8 +423,15 @@ def method_undecided(w):
     publishing_by("undecided")
 
 
+@start(proposals.awaiting_head)
+def head_left(w):
+    w.head.store_as(SYSTEM, action="edit_organization", is_active=False)
+
+
+A_HEAD = {"user": "見本 other_head", "valid_from": str(DAY), "change_reason": REASON}
 A_PERSON = {"people*number": ["11", "", ""], "people*name": ["見本", "", ""]}
 OVERSIGHT = [
+    Case("administration.MissingAccounts", head_left, "admin", press=["保存"], typed=A_HEAD),
     Case("administration.AccessChanges", own_role_asked, "second"),
     Case("assessments.Assessments", assessment_submitted, "office"),
     Case("audits.Findings", audits.settled, "clerk"),

@@ -25,12 +25,14 @@ class States:
     only     which of its other rows are open at all
     through  (row): the rows whose task stands for it too
     waits    by state, the day or the outsider for which it may wait. A home must then show it among what is awaited
+    is_waiting  (row, task): whether it does wait, where the state alone does not say
     """
 
     ends: str = ""
     only: Q = field(default_factory=Q)
     through: Callable = lambda row: ()
     waits: Mapping[str, str] = field(default_factory=dict)
+    is_waiting: Callable = lambda row, task: True
 
 
 def _papers(kind, row):
@@ -44,6 +46,14 @@ def _of_paper(row):
 def _of_request(row):
     papers = apps.get_model("dispatches.Dispatch").objects.filter(kind="letter", case=row.pk)
     return [*papers, *row.referrals.all(), *row.corrections.all()]
+
+
+def _request_waits(row, task):
+    """It waits until a day that has not passed, and only for an appeal or for a requester who was granted something."""
+    if task.target is None or task.target < timezone.localdate():
+        return False
+    granted = row.outcomes.standing().filter(kind__in=["full", "partial"], notified_on__isnull=False)
+    return granted.exists() or row.appeals.standing().exists()
 
 
 def _of_dispatch(row):
@@ -100,6 +110,7 @@ STATES = {
         Q(erased_on=None) & ~_OLD_WITHDRAWAL,
         _of_request,
         waits={"decided": "for a party or the 審査会, until a day"},
+        is_waiting=_request_waits,
     ),
     "disclosures.Copy": States(
         "approved returned", ~Q(document__case__status="closed"), lambda row: [row.document, row.document.case]
@@ -166,7 +177,7 @@ def open_rows(labels=STATES):
 
 def _rows_of(item):
     """What a source's item is about."""
-    parts = [row_of(item), *(getattr(item, name, None) for name in ("work", "batch"))]
+    parts = [row_of(item), *(getattr(item, name, None) for name in ("work", "batch")), *getattr(item, "blocked", ())]
     reports = apps.get_model("reports.AnnualReport").objects
     if isinstance(item, Ward):  # which stands for last year's report, stored or not
         parts += reports.filter(fiscal_year=fiscal_year.of(timezone.localdate()) - 1)
@@ -183,14 +194,19 @@ def holders_of(rows):
     for user in User.objects.filter(is_active=True).order_by("pk") if stand_for else ():
         labels = {one._meta.label for row in stand_for.keys() - held.keys() for one in stand_for[row]}
         for source in queries.offered(user, day) if labels else ():
-            if source.is_live or _MODEL_OF.get(source.code, _label(source)) not in labels:
+            is_about_them = source.code == "missing_accounts" or _MODEL_OF.get(source.code, _label(source)) in labels
+            if source.is_live or not is_about_them:
                 continue
             for item, task in (pair for found in queries.find_own([source]) for pair in found.read_all()):
                 for row, its in stand_for.items():
-                    may_wait = state_of(row) in STATES[row._meta.label].waits
-                    if task and its.intersection(_rows_of(item)) and (may_wait or not task.is_awaited):
+                    if task and its.intersection(_rows_of(item)) and (not task.is_awaited or _may_wait(row, task)):
                         held.setdefault(row, (user, task))
     return held
+
+
+def _may_wait(row, task):
+    declared = STATES[row._meta.label]
+    return state_of(row) in declared.waits and declared.is_waiting(row, task)
 
 
 def _label(source):

@@ -80,15 +80,20 @@ def test_the_office_never_approves_for_a_department_but_has_a_head_registered(wa
     (task,) = tasks(ward.office, "to_approve")
     assert (task.url, task.step_url, task.detail.startswith(NOBODY_MAY)) == (proposal.get_absolute_url(), "", True)
     assert not rules.may_on(ward.office, "approve_proposal", proposal)
+    (vacancy,) = tasks(ward.admin, "missing_accounts")
+    assert (task.is_awaited, proposal.title in repr(vacancy)) == (True, False)
+    assert vacancy.url.endswith(f"?department={department.pk}&role=head")
     person(Role.HEAD, department)
-    assert tasks(ward.office, "to_approve") == []
+    assert tasks(ward.office, "to_approve") == tasks(ward.admin, "missing_accounts") == []
 
 
-def test_a_clerks_draft_is_the_heads_task_while_the_department_has_no_clerk(ward):
+def test_a_clerks_draft_waits_for_the_administrator_while_the_department_has_no_clerk(ward):
     department = DepartmentFactory()
     head, proposal = person(Role.HEAD, department), proposals.draft(department=department)
     (task,) = tasks(head, "own_drafts")
-    assert (task.url, task.verb, task.is_awaited) == (proposal.get_absolute_url(), "担当の登録を依頼する", False)
+    assert (task.url, task.is_awaited) == (proposal.get_absolute_url(), True)
+    (vacancy,) = tasks(ward.admin, "missing_accounts")
+    assert vacancy.url.endswith(f"?department={department.pk}&role=clerk")
     person(Role.CLERK, department)
     assert tasks(head, "own_drafts") == []
 

@@ -3,7 +3,7 @@
 from datetime import date, datetime
 from functools import cache
 
-from django.db.models import OuterRef, Subquery
+from django.db.models import OuterRef, QuerySet, Subquery
 from django.utils import timezone
 
 from history.models import TrackedModel
@@ -13,12 +13,20 @@ from history.models import TrackedModel
 def first_written(model: type[TrackedModel], *same: str) -> Subquery:
     """Return when the row first had its present values in the fields `same`; without any, when it was created."""
     trail = model.history.filter(id=OuterRef("pk"), **{name: OuterRef(name) for name in same})
+    return first_of(trail)
+
+
+def first_of(trail: QuerySet) -> Subquery:
+    """Return the time of the first of these history rows."""
     return Subquery(trail.order_by("history_id").values("history_date")[:1])
 
 
 @cache
 def last_written(model: type[TrackedModel]) -> Subquery:
-    trail = model.history.filter(id=OuterRef("pk"))
+    return last_of(model.history.filter(id=OuterRef("pk")))
+
+
+def last_of(trail: QuerySet) -> Subquery:
     return Subquery(trail.order_by("-history_id").values("history_date")[:1])
 
 

@@ -146,6 +146,13 @@ def find_own(sources: list[TaskSource], *, ahead: bool = False, key: Hashable = 
     return [one for one in found if one.total]
 
 
+def find_blocked(sources: list[TaskSource]) -> list[Found]:
+    """Return those of `sources` in which something waits for an account."""
+    rows = {source: source.blocked_rows() for group in open_by_module(sources).values() for source in group}
+    totals = _count(list(rows), lambda source: rows[source])
+    return [Found(source, rows[source], totals[source.key]) for source in rows if totals.get(source.key)]
+
+
 def _count(sources: list[TaskSource], own: Callable[[TaskSource], QuerySet]) -> dict[Hashable, int]:
     """By the key of their source; one query."""
     total = Count("pk", distinct=True)

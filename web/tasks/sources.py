@@ -7,7 +7,7 @@ from functools import reduce
 from operator import attrgetter, or_
 from typing import Any, TypeVar, cast
 
-from django.db.models import Case, F, Model, QuerySet, When
+from django.db.models import Case, Exists, F, Model, OuterRef, QuerySet, When
 from django.db.models.expressions import Combinable
 from django.urls import reverse
 from django.utils.text import Truncator
@@ -15,7 +15,7 @@ from django.utils.text import Truncator
 from common.countdown import Countdown
 from history.models import TrackedModel
 from organization import modules, rules
-from organization.models import Role, User
+from organization.models import Department, Role, User
 from web.tasks.arrivals import first_written
 from web.tasks.keys import case_key_of
 
@@ -210,6 +210,26 @@ class TaskSource:
         row = row_of(item)
         return str(getattr(row, "owner", None) or getattr(row or item, "department", None) or "")
 
+    def can_be_blocked(self) -> bool:
+        """Return whether a row can wait for an account. The user is one of the office; no query."""
+        return False
+
+    def blocked_rows(self) -> QuerySet:
+        """Return the rows that nobody can move until the administrator has registered an account."""
+        return self.rows().none()
+
+    def acting_department(self, row: Any) -> Department | None:
+        """Return the department that has to take the row's step."""
+        return getattr(row, "owner", None) or getattr(row, "department", None)
+
+    def acting_role(self, row: Any) -> Role:
+        """Return the role that the row's step needs."""
+        for action in self.actions:
+            grant = rules.RULES[action].grants.get(Role.CLERK)
+            if grant and (grant.states is rules.ANY or not hasattr(row, "status") or row.status in grant.states):
+                return Role.CLERK
+        return Role.HEAD
+
     def for_reminders(self) -> "TaskSource | None":
         """The source of whose tasks the user is reminded. What is live notifies by itself."""
         return self if self.is_on() and self.is_offered() and not self.is_live else None
@@ -297,7 +317,14 @@ class Drafts(TaskSource):
         """The office may submit the drafts of others, but they do not wait for it."""
         return super().own_rows().filter(self.queryset.model.owned_by(self.user.department_ids_today))
 
+    def read(self, rows: QuerySet) -> Any:
+        if Role.HEAD in self.user.roles_today:
+            own = rows.model.history.filter(id=OuterRef("pk"), history_type="+", history_user_id=self.user.pk)
+            rows = rows.annotate(is_by_head=Exists(own))
+        return super().read(rows)
+
     def line(self, row: Any, **fields: Any) -> Task:
+        fields["concerns_head"] = getattr(row, "is_by_head", False)
         if row.return_reason:
             fields["detail"] = f"差戻し：{Truncator(row.return_reason).chars(60)}"
             fields |= {"state": ("returned", "差戻し"), "button": "修正", "verb": "差戻しに対応する"}

@@ -14,7 +14,12 @@ from organization.permissions.given import STOOD_IN_FOR
 from web.tasks.sources import Task, TaskSource
 
 IN_ITS_PLACE = "担当する課にアカウントがないため、代わりに入力します。"
-NOBODY_MAY = "担当する課に、この処理ができるアカウントがありません。管理者に利用者の登録を依頼してください。"
+NOBODY_MAY = "担当する課に、この処理ができるアカウントがありません。管理者による登録を待っています。"
+
+
+def awaiting_account(task: Task) -> Task:
+    """Return `task` as a wait for the administrator, whose own task it is (`administration.account_tasks`)."""
+    return replace(task, detail=f"{NOBODY_MAY}　{task.detail}", step_url="", is_awaited=True, is_unattended=True)
 
 
 class FallsToHead(TaskSource):
@@ -48,6 +53,16 @@ class FallsToOffice(TaskSource):
         own = Q(pk__in=super().own_rows().values("pk") if super().is_offered() else [])
         return rows.filter(own | rules.unattended(rows.model, self.actions))
 
+    def can_be_blocked(self) -> bool:
+        return self._is_office() and not all(map(_is_open_to_office, self.actions))
+
+    def blocked_rows(self) -> QuerySet:
+        rows = self.rows()
+        blocked = rows.filter(rules.unattended(rows.model, self.actions))
+        if not self.may(self.actions):
+            return blocked
+        return blocked.exclude(pk__in=self.permitted(rows, self.actions).values("pk"))
+
     def calendar_items(self) -> QuerySet:
         """A date does not say whose it is, and the query that tells is costly to build."""
         source = copy(self)
@@ -71,14 +86,20 @@ class FallsToOffice(TaskSource):
 
     def _taken_over(self, item: Model, task: Task) -> Task:
         if not getattr(item, "is_permitted", False):
-            verb, detail = "処理できる利用者の登録を依頼する", f"{NOBODY_MAY}　{task.detail}"
-            return replace(
-                task, verb=verb, detail=detail, button="確認", step_url="", is_awaited=False, is_unattended=True
-            )
+            return awaiting_account(task)
         source = copy(self)
         source.is_standing_in = True
         task = source.task(item)
         return replace(task, detail=f"{IN_ITS_PLACE}　{task.detail}", is_unattended=True)
+
+
+def _is_open_to_office(action: str) -> bool:
+    """Return whether the office may do all that the staff of a 課 without an account could."""
+    grants = rules.RULES[action].grants
+    office = grants.get(Role.OFFICE)
+    if office is None or office.scope not in (rules.Scope.WARD, rules.Scope.UNSTAFFED):
+        return False
+    return office.states is rules.ANY or office.states == grants.get(Role.HEAD, office).states
 
 
 @cache

@@ -1,0 +1,105 @@
+"""One case is one row of the home, and what a row says is so."""
+
+from datetime import date, timedelta
+
+import pytest
+from django.urls import reverse
+from django.utils import timezone
+
+from history.writing import SYSTEM
+from home.inbox import inbox_of
+from incidents.duties.services.duties import answer_duties
+from incidents.models import DutyReply
+from organization.models import Role, User
+from records.contracts import yearly_contracts
+from records.contracts.services import renewals
+from records.proposals.services.steps import request_approval
+from tests.audits.factories import found
+from tests.file_register import factories as files
+from tests.home.dashboards import tasks
+from tests.incidents import factories as leaks
+from tests.organization.factories import person
+from tests.records import contracts
+from tests.records import factories as proposals
+from tests.registry.factories import activity_draft
+from tests.visiting import Visitor
+
+pytestmark = pytest.mark.django_db
+
+
+@pytest.fixture
+def department():
+    return proposals.section("収納課")
+
+
+def own_rows(user, later=0):
+    return inbox_of(User.objects.get(pk=user.pk), timezone.localdate() + timedelta(days=later)).own.rows
+
+
+def test_a_leak_is_one_row_that_names_its_prompt_report_and_leads_to_the_other_deeds(department):
+    today = timezone.localdate()
+    office = person(Role.OFFICE)
+    leak = leaks.reported(department, "200名分", occurred_on=str(today), department_knew_on=str(today))
+    (row,) = own_rows(office)
+    assert (row.task.verb, row.following) == ("事故の報告を受け付ける", [])
+    leak.store_as(SYSTEM, action="accept_incident", status="open", publication="at_once", publication_ground="見本")
+    answer_duties(leak, answers={"rule43-4": (DutyReply.YES, "見本")}, lock=leak.lock, on=today, actor=SYSTEM)
+    (row,) = own_rows(office, later=1)
+    assert row.task.verb == "速報を提出する"
+    assert [deed.source.code for deed in row.following] == ["publications", "incidents_to_close"]
+    page = Visitor(office).client.get(reverse("home")).text
+    assert "ほかに2件の対応" in page
+    assert all(f">{deed.task.verb}</a>" in page for deed in row.following)
+
+
+def test_a_head_has_the_clerks_task_once_it_is_late_or_there_is_no_clerk(department):
+    head = person(Role.HEAD, department)
+    found(department, due_on=timezone.localdate() + timedelta(days=10))
+    request_approval(proposals.draft(department=department), actor=SYSTEM)
+    both = {"to_approve", "audit_findings"}
+    assert {row.source.code for row in own_rows(head)} == both
+    person(Role.CLERK, department)
+    assert {row.source.code for row in own_rows(head)} == {"to_approve"}
+    assert {row.source.code for row in own_rows(head, later=11)} == both
+
+
+def test_a_row_of_many_leads_to_just_as_many(department):
+    drafts = [activity_draft(department, name=f"業務{number}") for number in range(12)]
+    drafts[0].store_as(SYSTEM, action="load_demo", return_reason="見本の理由")
+    clerk = person(Role.CLERK, department)
+    returned, many = own_rows(clerk)
+    assert (returned.size, many.task.button) == (1, "11件を表示")
+    assert Visitor(clerk).client.get(many.task.url).context["total"] == 11
+
+
+def test_a_contract_that_nobody_chose_stays_with_the_clerk(department):
+    clerk = person(Role.CLERK, department)
+    for name in ("選択した委託", "残した委託"):
+        contracts.contract(department, name)
+    chosen, left = yearly_contracts.contracts_of(department, contracts.TODAY)
+    marks = {contract.record.pk: renewals.Mark("renew", "", *contract.next_period) for contract in (chosen, left)}
+    batch = renewals.renew_contracts(department, marks=marks, lock=0, actor=clerk)
+    marks[left.record.pk] = renewals.Mark("", "", *left.next_period)
+    batch = renewals.renew_contracts(department, marks=marks, lock=batch.lock, actor=clerk)
+    renewals.request_renewal(batch, actor=clerk)
+    assert list(yearly_contracts.pending(contracts.TODAY)) == [chosen.record]
+    (task,) = tasks(clerk, "renewals")
+    assert (task.is_awaited, "外部委託1件" in task.detail) == (False, True)
+
+
+def test_a_files_duty_counts_from_the_day_on_which_it_arose(department):
+    files.counted(files.registered_file(department, date(2024, 4, 1)), "2,000人", date(2024, 6, 3))
+    rows = [deed for row in own_rows(person(Role.OFFICE)) for deed in (row, *row.following)]
+    assert [row.target for row in rows if row.source.code == "file_duties"] == [date(2024, 6, 10)]
+
+
+def test_a_refused_step_leaves_the_badge(department):
+    draft = activity_draft(department)
+    activity_draft(department, name="二つ目の業務")
+    type(draft)._base_manager.filter(pk=draft.pk).update(purpose="", items=[])
+    client = Visitor(person(Role.CLERK, department)).client
+    client.get(reverse("home"))
+    response = client.post(reverse("submit_activity", args=[draft.pk]))
+    draft.refresh_from_db()
+    assert (response.status_code, draft.status) == (303, "draft")
+    assert "ホーム（要対応 2件）" in client.get(reverse("proposal_list")).text

@@ -1,0 +1,73 @@
+"""Nothing is written while the days pass, so no task's day may move later. A new source needs a case."""
+
+from datetime import date, timedelta
+
+import pytest
+from django.utils import timezone
+
+from home.worklist import heads
+from home.worklist.rows import row_for
+from organization.models import User
+from tests.reverses.running import clock
+from tests.tasks.aged_cases import AGED_CASES, UNDATED
+from tests.tasks.driving import faults_of, name_of
+from tests.tasks.test_buttons import ward  # noqa: F401
+from web.tasks import queries
+from web.tasks.registry import sources_for
+
+AGES = (0, 3, 12, 56, 400)
+
+
+def rows_of(user, source_name):
+    user = User.objects.get(pk=user.pk)
+    sources = [source for source in queries.offered(user, timezone.localdate()) if name_of(source) == source_name]
+    return [row_for(found.source, task, 0) for found in queries.find(sources) for task in found.read(found.total)]
+
+
+def day_of(row):
+    if row.task.countdown:
+        return row.task.day or row.source.day + timedelta(days=row.days)
+    return row.target
+
+
+def ageing_faults(case, w):
+    today = timezone.localdate()
+    days = {}
+    for age in AGES:
+        with pytest.MonkeyPatch.context() as patched:
+            patched.setattr(timezone, "now", clock(today + timedelta(days=age)))
+            rows = rows_of(getattr(w, case.owner), case.source)
+        keys = {row.task.key for row in rows}
+        if len(keys) < len(rows):
+            return [f"{case}: two tasks have one key"]
+        if age == AGES[1] and keys.isdisjoint(days):
+            return [f"{case}: no task keeps its key for {age} days: {list(days)}, {keys}"]
+        for row in rows:
+            day = day_of(row) or date.max
+            if day == date.max and case.source not in UNDATED:
+                return [f"{case}: 「{row.task.verb}」 does not say when it arose"]
+            if day > days.get(row.task.key, day):
+                return [f"{case}: 「{row.task.verb}」 moved from {days[row.task.key]} to {day} in {age} days"]
+            days[row.task.key] = day
+    return []
+
+
+def handover_faults(case, w):
+    """What leaves the head's list is on the clerk's."""
+    if case.owner not in ("head", "clerk"):
+        return []
+    own = [row for row in rows_of(w.head, case.source) if not row.task.is_awaited]
+    left = {row.task.key for row in own if heads.is_left_to_staff(row.source) and not row.task.concerns_head}
+    lost = left - {row.task.key for row in rows_of(w.clerk, case.source) if not row.task.is_awaited}
+    return [f"{case}: neither the head nor the clerk has {key}" for key in lost]
+
+
+@pytest.mark.django_db
+def test_no_day_moves_later_by_itself_and_a_head_leaves_only_what_the_clerk_has(ward, settings):  # noqa: F811
+    settings.WATCH_OPERATION = True
+    if faults := faults_of(AGED_CASES, ward, check=lambda case, w: ageing_faults(case, w) + handover_faults(case, w)):
+        pytest.fail("\n".join(faults), pytrace=False)
+
+
+def test_every_source_is_aged():
+    assert {name_of(source) for source in sources_for(User(), date.min)} == {case.source for case in AGED_CASES}

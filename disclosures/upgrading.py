@@ -12,6 +12,7 @@ from django.db.models import F, Q
 
 from common import newer
 from common.municipality import current
+from disclosures.appeals.rules import only_counted
 from disclosures.appeals.services.parties import list_parties
 from disclosures.cases.open_points import refusals
 from disclosures.cases.services.closing import owed_after_ruling, resume_for_appeal
@@ -109,6 +110,7 @@ def update_reference_data() -> None:
     for appeal in running.select_related("case__key"):
         list_parties(appeal, SYSTEM, "file_appeal")
     later = Appeal.objects.standing().filter(Q(ruled_on=None) | Q(ruled_on__gte=F("case__closed_on")))
+    later = later.exclude(only_counted())
     for case in DisclosureRequest.objects.filter(pk__in=later.values("case"), closed_on__isnull=False, erased_on=None):
         if refusals(case) or owed_after_ruling(case):  # earlier releases left it closed during its appeal
             resume_for_appeal(case, SYSTEM)

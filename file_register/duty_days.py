@@ -31,7 +31,7 @@ def arose_on(version: PersonalFileVersion, kind: DutyKind, day: date) -> date | 
     elif not version.in_force(day):
         days = [version.valid_to]
     else:
-        days = [facts["classed_on"], facts["counted_on"]]
+        days = [facts["classed_on"], facts["counted_on"], regime.FILE_TABLE[0].first]
         law = regime.files_on(day)
         if law and facts["highest"] is not None and facts["highest"] < law.minimum_persons:
             days.append(facts["policy_from"])  # the policy decides whether a small file is published

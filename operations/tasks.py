@@ -19,7 +19,9 @@ class Problems(TaskSource):
     """They are no rows: `read` finds them."""
 
     code, title, order = "problems", "稼働状況", 5
-    verb, button, assumed_days = "稼働上の問題に対処する", "確認", 0
+    verb = "稼働上の問題に対処する"
+    button = "確認"
+    assumed_days = 0
     actions, roles = ("system_state",), notifications.ROLES
     counted_in, list_url = "system_state", reverse_lazy("system_state")
     is_computed = is_live = True

@@ -10,7 +10,7 @@ from django.db.models import Exists, F, OuterRef, Q
 from disclosures.cases import related_rows
 from disclosures.cases.holders import Organ
 from disclosures.decisions.outcomes import SHOWING, WITHOUT_DOCUMENTS
-from disclosures.kinds import RequestKind
+from disclosures.kinds import ACT_BEGINS, RequestKind
 from disclosures.models import (
     Appeal,
     AppealParty,
@@ -146,6 +146,22 @@ def not_carried_out() -> Q:
     overturned = Q(ruling__in=UPHOLDING, outcome__isnull=False) & ~Q(outcome__kind__in=_NO_RESULTS)
     untold = ~Q(Exists(told)) & Q(new_notified_on=None)
     return overturned & NOT_CLOSED_SINCE & untold & (Q(is_by_third_party=True) | ~Q(Exists(shown)))
+
+
+def only_counted() -> Q:
+    """Return the appeals that are kept as a figure of a year before the Act, and in which nothing is left to do.
+
+    Their request is closed, and they have neither a party nor a notified decision, as one that was handled here has.
+    """
+    return Q(
+        ~Exists(AppealParty.objects.filter(appeal=OuterRef("pk"))),
+        case__closed_on__lt=ACT_BEGINS,
+        filed_on__lt=ACT_BEGINS,
+        outcome__isnull=False,
+        outcome__notified_on=None,
+        consulted_on=None,
+        ruled_on=None,
+    )
 
 
 def unserved() -> Q:

@@ -14,6 +14,7 @@ from disclosures.appeals.rules import (
     CONCLUSION_TOLD,
     RULING_TOLD,
     not_carried_out,
+    only_counted,
     parties_of,
     unserved,
 )
@@ -102,7 +103,8 @@ class AppealsUnderWay(TaskSource):
 
 def _open_appeals() -> QuerySet:
     unserved_appeals = AppealParty.objects.standing().filter(unserved()).values("appeal")
-    return Appeal.objects.standing().filter(Q(ruled_on=None) | not_carried_out() | Q(pk__in=unserved_appeals))
+    appeals = Appeal.objects.standing().exclude(only_counted())
+    return appeals.filter(Q(ruled_on=None) | not_carried_out() | Q(pk__in=unserved_appeals))
 
 
 def _fields_of_row(case: DisclosureRequest, appeals: list[Appeal], today: date) -> dict[str, Any]:

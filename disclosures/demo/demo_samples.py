@@ -4,7 +4,7 @@ One by one through the services they would take a minute; what those check is wh
 """
 
 from collections.abc import Mapping, Sequence
-from datetime import date, timedelta
+from datetime import date
 from typing import Any, NamedTuple
 from uuid import UUID, uuid5
 
@@ -22,7 +22,6 @@ from disclosures.models import (
     RequesterIdentity,
     RequesterKind,
     RequestStatus,
-    Ruling,
     SeenProof,
     TermPolicy,
 )
@@ -70,16 +69,8 @@ def write_samples(samples: Sequence[Sample], note: str, first_serial: int = 1) -
 
 
 def write_appeals(outcomes: Sequence[Outcome], on: date) -> None:
-    """審査請求 about these outcomes, filed on a day. No source tells how they ended, so that is a sample too."""
-    course = {
-        "consulted_on": on + timedelta(days=14),
-        "reported_on": on + timedelta(days=154),
-        "ruled_on": on + timedelta(days=182),
-        "ruling": Ruling.REJECTED,
-        "consultation_number": "見本",
-        "report_number": "見本",
-    }
-    _written([Appeal(case=outcome.case, outcome=outcome, filed_on=on, **course) for outcome in outcomes])
+    """審査請求 about these outcomes, filed on a day."""
+    _written([Appeal(case=one.case, outcome=one, filed_on=on) for one in outcomes])
 
 
 def _last_day(sample: Sample, policies: Sequence[TermPolicy]) -> date | None:

@@ -105,7 +105,7 @@ def _keeps_its_row(row: Row) -> bool:
 
 
 def _foldable(batch: Batch) -> list[Row]:
-    """Of the tasks that the office has for 課 without an account, two are many."""
+    """Return the rows to fold. Two are enough where their 課 have no account."""
     rows = [row for row in batch.rows if not _keeps_its_row(row)]
     most = 1 if _is_unattended(batch) else MANY
     if len(rows) + len(batch.unread) <= most:

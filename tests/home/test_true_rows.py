@@ -6,6 +6,9 @@ import pytest
 from django.urls import reverse
 from django.utils import timezone
 
+from disclosures.demo.demo_samples import write_appeals
+from disclosures.models import Appeal, Outcome
+from disclosures.upgrading import update_reference_data
 from history.writing import SYSTEM
 from home.inbox import inbox_of
 from incidents.duties.services.duties import answer_duties
@@ -15,6 +18,7 @@ from records.contracts import yearly_contracts
 from records.contracts.services import renewals
 from records.proposals.services.steps import request_approval
 from tests.audits.factories import found
+from tests.disclosures import standing
 from tests.file_register import factories as files
 from tests.home.dashboards import tasks
 from tests.incidents import factories as leaks
@@ -91,6 +95,17 @@ def test_a_files_duty_counts_from_the_day_on_which_it_arose(department):
     files.counted(files.registered_file(department, date(2024, 4, 1)), "2,000人", date(2024, 6, 3))
     rows = [deed for row in own_rows(person(Role.OFFICE)) for deed in (row, *row.following)]
     assert [row.target for row in rows if row.source.code == "file_duties"] == [date(2024, 6, 10)]
+
+
+def test_an_appeal_that_is_only_counted_is_no_task_even_after_an_upgrade():
+    case = standing.closed(years=10, on=date(2024, 6, 28))
+    past = date(2021, 9, 30)
+    type(case)._base_manager.update(received_on=past, closed_on=past)
+    Outcome._base_manager.update(decided_on=past, notified_on=None)
+    write_appeals(Outcome.objects.all(), on=date(2022, 3, 31))
+    update_reference_data()
+    assert Appeal.objects.get().case.closed_on == past
+    assert tasks(person(Role.OFFICE), "appeals") == []
 
 
 def test_a_refused_step_leaves_the_badge(department):

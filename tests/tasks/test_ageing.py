@@ -21,7 +21,7 @@ AGES = (0, 3, 12, 56, 400)
 def rows_of(user, source_name):
     user = User.objects.get(pk=user.pk)
     sources = [source for source in queries.offered(user, timezone.localdate()) if name_of(source) == source_name]
-    return [row_for(found.source, task, 0) for found in queries.find(sources) for task in found.read(found.total)]
+    return [row_for(found.source, task, 0) for found in queries.find_own(sources) for task in found.read(found.total)]
 
 
 def day_of(row):

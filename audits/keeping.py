@@ -2,7 +2,7 @@
 
 from audits.models import Audit, AuditFinding, AuditPaper, Training
 from files import purposes
-from files.kinds import MEGABYTE, SCANS, TABLES, FileType
+from files.kinds import ATTACHMENTS, MEGABYTE, SCANS, FileType
 from files.purposes import Reach
 
 EVIDENCE, PROOF, PAPER, MATERIAL = "audit-evidence", "audit-proof", "audit-paper", "training-material"
@@ -12,8 +12,8 @@ LIMIT = 20 * MEGABYTE
 def register_purposes() -> None:
     """Called once, while the application starts."""
     for code, label, types, may_read in (
-        (EVIDENCE, "確認資料の写し", SCANS | TABLES, purposes.readers_of(Audit, "answers__file")),
-        (PROOF, "改善を示す資料", SCANS | TABLES, purposes.readers_of(AuditFinding, "proof")),
+        (EVIDENCE, "確認資料の写し", ATTACHMENTS, purposes.readers_of(Audit, "answers__file")),
+        (PROOF, "改善を示す資料", ATTACHMENTS, purposes.readers_of(AuditFinding, "proof")),
         (PAPER, "監査の資料", frozenset({FileType.PDF}), purposes.readers_of(AuditPaper, "file")),
         (MATERIAL, "研修の資料", SCANS, purposes.readers_of(Training, "material")),
     ):

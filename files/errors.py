@@ -4,6 +4,7 @@ import math
 from collections.abc import Iterable
 from typing import Any
 
+from common.file_formats import ARCHIVE
 from files.kinds import MAX_PIXELS, MEGABYTE, FileType
 from history.errors import DomainError
 
@@ -33,9 +34,19 @@ class TooLarge(FileRefused):
 class WrongType(FileRefused):
     """種類のちがうファイル: told by what is in it, whatever it is called."""
 
-    def __init__(self, name: str, allowed: Iterable[FileType]) -> None:
-        kinds = "、".join(kind.label for kind in FileType if kind in set(allowed))
-        super().__init__(f"「{name}」は、受け付けられる種類のファイルではありません。受け付けるのは、{kinds}です。")
+    def __init__(self, name: str, allowed: Iterable[FileType], found: str = "") -> None:
+        types = set(allowed)
+        kinds = "、".join(kind.label for kind in FileType if kind in types)
+        if found == ARCHIVE:
+            advice = "展開して、中のファイルを選択してください。"
+        elif FileType.PDF in types:
+            advice = "PDFとして保存し直してください。"
+        else:
+            advice = "種類を変えて保存し直してください。"
+        subject = f"「{name}」は、"
+        if found:
+            subject += f"{found}で、"
+        super().__init__(f"{subject}受け付けられる種類のファイルではありません。{advice}受け付けるのは、{kinds}です。")
 
 
 class NamedOtherwise(FileRefused):

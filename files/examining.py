@@ -10,6 +10,7 @@ from io import BytesIO
 from itertools import islice
 from typing import Any, NamedTuple
 
+from common import file_formats
 from common.tables.archives import OLE, ZIP, has_too_many_parts, is_locked
 from common.tables.budget import Budget, OverBudget
 from common.tables.decoding import decode_export
@@ -17,6 +18,7 @@ from common.tables.shapes import TableError
 from files.errors import (
     BrokenFile,
     EmptyFile,
+    FileRefused,
     LockedFile,
     NamedOtherwise,
     TooLarge,
@@ -61,9 +63,9 @@ def examine(name: str, content: bytes, purpose: Purpose) -> Examined:
     if found is None and is_locked(content):
         raise LockedFile(name)
     if found is None:
-        raise WrongType(name, purpose.types)
+        raise WrongType(name, purpose.types, file_formats.format_name(content))
     if _is_belied(name, found):
-        raise NamedOtherwise(name, found)
+        raise _misnamed(name, content, found, purpose)
     try:
         if found is FileType.PDF and purpose.is_uploaded:
             _require_bounded(name, content)
@@ -71,6 +73,18 @@ def examine(name: str, content: bytes, purpose: Purpose) -> Examined:
         return Examined(found, _EXAMINERS[found](name, content))
     except OverBudget:
         raise TooMuchContent(name) from None
+
+
+def _misnamed(name: str, content: bytes, found: FileType, purpose: Purpose) -> FileRefused:
+    """Advise another suffix only if the file is just of the type that it passed for: a mail passes for a CSV."""
+    actual = file_formats.format_name(content)
+    if found in (FileType.CSV, FileType.TEXT):
+        return WrongType(name, purpose.types, actual or file_formats.TEXT)
+    if not actual:
+        return BrokenFile(name)
+    if actual != found.label:
+        return WrongType(name, purpose.types, actual)
+    return NamedOtherwise(name, found)
 
 
 def _is_export(content: bytes, found: FileType | None) -> bool:
@@ -101,6 +115,8 @@ def detect(content: bytes, among: Collection[FileType]) -> FileType | None:
         return FileType.ODS
     if FileType.XLS in among and content.startswith(OLE) and any(one in content for one in _OLD_BOOKS):
         return FileType.XLS
+    if content.startswith(ZIP) and file_formats.format_name(content) not in _MAY_BE_WORKBOOK:
+        return None
     for kind, begins in _SIGNATURES.items():
         if content.startswith(begins):
             return kind if kind in among else None
@@ -121,6 +137,7 @@ _CONTROLS = bytes(byte for byte in range(0x20) if byte not in b"\t\r\n\x1a")
 _BEGIN_NO_TEXT = [bytes([byte]) for byte in (*_CONTROLS, 0x7F)]
 _FEW = 20
 
+_MAY_BE_WORKBOOK = (file_formats.WORKBOOK, file_formats.MACRO_WORKBOOK, "")  # a damaged one has no name
 _OLD_BOOKS = [name.encode("utf-16-le") for name in ("Workbook", "Book")]
 _WORD_PART = re.compile(r"word/document\d*\.xml")
 

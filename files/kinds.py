@@ -46,6 +46,7 @@ SUFFIXES = {
 SHOWN = frozenset({FileType.PDF, FileType.PNG, FileType.JPEG})
 SCANS = frozenset({FileType.PDF, FileType.PNG, FileType.JPEG})
 TABLES = frozenset({FileType.XLSX, FileType.CSV})
+ATTACHMENTS = SCANS | TABLES | {FileType.DOCX}  # evidence that is only downloaded, never printed
 IMPORTS = TABLES | {FileType.XLS, FileType.ODS, FileType.DOCX}
 TEXTS = frozenset({FileType.TEXT})
 MEGABYTE = 1024 * 1024

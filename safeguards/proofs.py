@@ -2,7 +2,7 @@
 
 from audits.keeping import LIMIT
 from files import purposes
-from files.kinds import SCANS, TABLES
+from files.kinds import ATTACHMENTS
 from files.purposes import Reach
 from safeguards.models import SelfCheckAnswer
 from safeguards.services.self_checks import PROOF
@@ -12,5 +12,5 @@ def register_purpose() -> None:
     """Called when the application starts."""
     may_read = purposes.readers_of(SelfCheckAnswer, "proof")
     purposes.register(
-        purposes.Purpose(PROOF, "自己点検の改善を示す資料", SCANS | TABLES, LIMIT, may_read, reach=Reach.INTERNAL)
+        purposes.Purpose(PROOF, "自己点検の改善を示す資料", ATTACHMENTS, LIMIT, may_read, reach=Reach.INTERNAL)
     )

@@ -9,6 +9,7 @@ from pathlib import PurePath
 
 from django.core.files.uploadedfile import UploadedFile
 
+from common.file_formats import ARCHIVE, format_name
 from common.tables import archives, limits, markup
 from common.tables.assembling import first_table
 from common.tables.budget import Budget, OverBudget
@@ -77,7 +78,8 @@ def read_book(filename: str, content: bytes, budget: Budget | None = None) -> Bo
     if suffix not in ACCEPTED:
         raise TableError(f"この種類のファイル（{suffix or '拡張子なし'}）は取り込めません。{_SAVE_AS}")
     if content.startswith(archives.OLE) and suffix != ".xls":
-        raise TableError(f"名前は{suffix}ですが、中身は古いExcelの形式（.xls）です。{_SAVE_AS}")
+        actual = format_name(content) or "古いExcelの形式（.xls）など"
+        raise TableError(f"名前は{suffix}ですが、中身は{actual}です。{_SAVE_AS}")
     is_export = suffix == ".xls" and not content.startswith(_OLD_EXCEL)
     if is_export and content.startswith(archives.ZIP):
         suffix, is_export = EXCEL_SUFFIX, False
@@ -86,7 +88,8 @@ def read_book(filename: str, content: bytes, budget: Budget | None = None) -> Bo
         book.sheets = [sheet for sheet in book.sheets if sheet.name != CONDITIONS_SHEET] or book.sheets
         return book
     if content.startswith(archives.ZIP):
-        raise TableError(f"名前は{suffix}ですが、中身はCSVではありません（Excelまたは圧縮ファイルです）。{_SAVE_AS}")
+        actual = format_name(content) or ARCHIVE
+        raise TableError(f"名前は{suffix}ですが、中身はCSVではありません。{actual}です。{_SAVE_AS}")
     decoded, builder = (decode_export if is_export else decode)(content), SheetBuilder(budget)
     if is_export and decoded.text.startswith("MIME-Version"):
         raise TableError(f"名前は.xlsですが、中身は単一ファイルのWebページです。Excelで開き、{_SAVE_AS}")

@@ -125,7 +125,7 @@ def test_a_page_or_a_drawing_with_scripts_comes_in_neither_as_a_scan_nor_as_a_te
     with pytest.raises(WrongType):
         examine(name, content, purpose(*SCANS))
     for kinds in (TABLES, TEXTS):
-        with pytest.raises(NamedOtherwise):
+        with pytest.raises(WrongType):
             examine(name, content, purpose(*kinds))
 
 

@@ -6,7 +6,7 @@ from django.db import transaction
 
 from files import purposes
 from files.forms import Upload
-from files.kinds import MEGABYTE, SCANS, TABLES
+from files.kinds import ATTACHMENTS, MEGABYTE
 from files.models import StoredFile
 from files.purposes import Reach
 from files.services import store
@@ -24,7 +24,7 @@ def register_purpose() -> None:
     """Called once, while the application starts. Many come from contractors, so no browser opens one by itself."""
     purposes.register(
         purposes.Purpose(
-            PURPOSE, "監督の記録の添付", SCANS | TABLES, 20 * MEGABYTE, _may_read, shown=False, reach=Reach.INTERNAL
+            PURPOSE, "監督の記録の添付", ATTACHMENTS, 20 * MEGABYTE, _may_read, shown=False, reach=Reach.INTERNAL
         )
     )
 

@@ -16,6 +16,7 @@ from exchange import department_offices as offices
 from exchange import doubts
 from exchange.cells import Answer, Choice, Day, Name, Text, plain
 from exchange.columns import Column, model_column
+from exchange.department_paths import path_column, spread_paths
 from exchange.department_tree import ABOVE, Coming, DepartmentTree, Unit
 from exchange.departments import DepartmentBook, key_of
 from exchange.drafts import Draft
@@ -97,7 +98,9 @@ class DepartmentResource(RegisterResource):
         also=("上位組織", "親組織"),
         note="実施機関以外は必須です。同じファイルの組織でも構いません。",
     )
-    name = model_column(Department, "name", Name().of(Kind.ORGANISATION), required=True, also=("組織名", "組織の名称"))
+    name = model_column(
+        Department, "name", Name().of(Kind.ORGANISATION), required=True, also=("組織名", "組織の名称", "組織パス")
+    )
     head_title = model_column(Department, "head_title")
     valid_from = model_column(Department, "valid_from", Day())
     valid_to = model_column(Department, "valid_to", Day())
@@ -141,12 +144,13 @@ class DepartmentResource(RegisterResource):
         return {"id": row.pk, **{name: getattr(row, name) for name in FIELDS}}
 
     def missing(self, headers: Iterable[str]) -> list[str]:
-        """A chart needs none of the table's own columns."""
+        """A chart or a column of paths needs none of the table's own columns."""
         labels = set(headers)
-        return [] if _is_chart(labels) else super().missing(labels)
+        return [] if _is_chart(labels) or path_column(labels) else super().missing(labels)
 
     def arrange(self, records: Sequence[Record], labels: Sequence[str]) -> tuple[Sequence[Record], Sequence[str]]:
         """A chart becomes a row for each unit."""
+        labels = spread_paths(records, labels)
         if not _is_chart(set(labels)):
             offices.in_table(records, self.book, self.today)
             return records, labels

@@ -43,7 +43,7 @@ def of_values(drafts: Sequence[Draft], column: Column) -> Asked:
     is_party = kind in (Kind.PERSON, Kind.ORGANISATION)
     headings = {label, *(word for word in column.also if is_party or "名" in word)}  # 利用事務 may be a name
     for (draft, text), size in zip(cells, sizes, strict=True):
-        if not _is_stored(draft, label) or label in draft.record.corrected or label in draft.record.given:
+        if not is_stored(draft, label) or label in draft.record.corrected or label in draft.record.given:
             continue
         value = draft.values.get(column.attribute)
         words = doubt(value if is_party and isinstance(value, str) else text.strip(), kind)
@@ -67,7 +67,7 @@ def _era_days(typed: Iterable[str]) -> set[str]:
     return serials if all(map(_ERA_DAY.fullmatch, serials)) else set()
 
 
-def _is_stored(draft: Draft, label: str) -> bool:
+def is_stored(draft: Draft, label: str) -> bool:
     if draft.faults and any(fault.column == label for fault in draft.faults):
         return False
     return draft.is_new or any(change.column == label for change in draft.changes)
@@ -101,7 +101,7 @@ def of_twins(
     """
     stored = {key(name): name for name in known}
     names = [(draft, name, key(name)) for draft in drafts if (name := draft.target(column.attribute))]
-    new = [(draft, name, own) for draft, name, own in names if _is_stored(draft, column.label) and own not in stored]
+    new = [(draft, name, own) for draft, name, own in names if is_stored(draft, column.label) and own not in stored]
     listed = {own for _, _, own in names} if is_list and new else set()
     twins, found = Twins(bare, of_persons=column.kind is Kind.PERSON), dict[str, str]()
     for own, name in stored.items() if new else ():

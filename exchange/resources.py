@@ -14,7 +14,7 @@ from import_export.resources import Resource
 from tablib import Dataset
 
 from common.tables.characters import GETA, cp932_form
-from exchange import doubts
+from exchange import damaged_codes, doubts
 from exchange.cells import Answer, Choice, Day
 from exchange.columns import Column
 from exchange.departments import DepartmentName
@@ -185,7 +185,8 @@ class RegisterResource(Resource):
     def _doubt(self, columns: Sequence[Column]) -> None:
         """What does not look like its kind holds its row, until the clerk corrects or accepts it."""
         asked = (doubts.of_values(self.drafts, column) for column in columns if not column.readonly)
-        for draft, question in chain(*asked, self.twins_asked()):
+        codes = (damaged_codes.questions(self.drafts, column, self.stored_codes(column)) for column in columns)
+        for draft, question in chain(*codes, *asked, self.twins_asked()):
             if not self.options.accepts(question):
                 draft.questions.append(question)
                 draft.refuse(question)
@@ -269,6 +270,10 @@ class RegisterResource(Resource):
 
     def check_together(self) -> None:
         """Add to the drafts what is wrong with all rows together."""
+
+    def stored_codes(self, column: Column) -> Iterable[str]:
+        """Return the register's codes, if the column identifies its entries by them."""
+        return ()
 
     def twins_asked(self) -> doubts.Asked:
         """The questions about rows that are nearly something that the register has."""

@@ -177,6 +177,11 @@ class UserResource(RegisterResource):
             self._stand_by_charge(draft, row, user)
         return self._once(draft, row, username)
 
+    def stored_codes(self, column: Column) -> list[str]:
+        if column.attribute != "username":
+            return []
+        return list(self.users)
+
     def changes_of(self, draft: Draft) -> list[Change]:
         """The answer about present roles is nothing that the register holds."""
         return [change for change in super().changes_of(draft) if change.column != LABEL]

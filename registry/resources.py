@@ -188,6 +188,12 @@ class ActivityResource(CustomFieldsResource):
             self.owners.update(owned.values_list("number", "pk"))
         return set(self.owners.values())
 
+    def stored_codes(self, column: Column) -> list[str]:
+        """A number with a format gets its zeros back when it is parsed."""
+        if column.label != NUMBER or municipality.last_read().number_format:
+            return []
+        return [number for number in Activity.objects.values_list("number", flat=True) if number]
+
     def is_found_by_name(self, row: Any) -> bool:
         """Also with a number that nobody bears: a business registered without one may be given it now."""
         return not id_text(row) and _canonical(row) not in self.owners

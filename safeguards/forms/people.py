@@ -11,6 +11,7 @@ from django.utils import timezone
 from assessments.models import AssessedWork
 from audits.forms.boxes import sections_today
 from common.last_days import LastDayForm
+from common.plausibility.codes import KnownCodes
 from common.plausibility.kinds import Kind, doubt
 from common.rows import MOST_ROWS, Column, RowsFormField
 from common.tables.limits import MAX_BYTES
@@ -86,14 +87,16 @@ class DesignateForm(CaseForm):
         return given
 
     def ask_about_names(self) -> bool:
-        """Add a box for each doubtful name of the file that the roster does not have yet; whether one is unticked."""
+        """Add a box for each doubtful name or number that the roster does not have yet; say whether one is unticked."""
         rows = self.cleaned_data["file"].rows if self.cleaned_data["file"] else ()
         names = ((line.cells.get("name", ""), line.place) for line in rows)
         asked = {name: f"{place}：{words}" for name, place in names if (words := doubt(name, Kind.PERSON))}
         known = set(Designation.objects.standing().values_list("name", flat=True)) if asked else set()
-        if choices := [(name, words) for name, words in asked.items() if name not in known]:
+        choices = [(name, words) for name, words in asked.items() if name not in known]
+        choices += _doubtful_numbers(rows)
+        if choices:
             self.fields["confirmed_names"] = forms.MultipleChoiceField(
-                label="このままでよい氏名", choices=choices, widget=forms.CheckboxSelectMultiple,
+                label="このままでよい氏名・職員番号", choices=choices, widget=forms.CheckboxSelectMultiple,
                 help_text="誤りがあれば、ファイルを修正して添付し直してください。",
             )  # fmt: skip
         return bool(choices) and not set(dict(choices)) <= set(self["confirmed_names"].value())
@@ -184,3 +187,16 @@ class TickAttendanceForm(StepForm):
         given = dict(self.cleaned_data)
         ticks = {course: numbers for name, course in self.courses.items() if (numbers := given.pop(name))}
         return {"ticks": ticks} | given
+
+
+def _doubtful_numbers(lines: Sequence[Line]) -> list[tuple[str, str]]:
+    """Leave out a number that the roster has with its zeros, because the service stores that spelling."""
+    if not lines:
+        return []
+    known = KnownCodes(Designation.objects.standing().values_list("number", flat=True))
+    doubts = {}
+    for line in lines:
+        number = line.cells.get("number", "")
+        if not known.twin(number) and (words := known.doubt(number)):
+            doubts[number] = f"{line.place}：{words}"
+    return list(doubts.items())

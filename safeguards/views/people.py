@@ -133,7 +133,7 @@ class DesignateView(YearMixin, SafeguardFormView):
             return self.form_invalid(form)
         form.keep_table()
         if not is_fresh:
-            form.add_error("confirmed_names", "氏名を確認して選択するか、修正したファイルを添付してください。")
+            form.add_error("confirmed_names", "内容を確認して選択するか、修正したファイルを添付してください。")
         context = self.get_context_data(form=form, preview={"rows": rows, "notes": notes})
         return render(self.request, self.template_name, context, status=200 if is_fresh else 422)
 

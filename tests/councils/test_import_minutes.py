@@ -345,3 +345,25 @@ def test_a_word_document_of_a_closed_meeting_of_a_body_without_terms():
     assert (str(meeting), meeting.is_public, members_present(meeting, None)) == ("平成25年度第9回審議会", False, 2)
     assert minutes.members == "内田会長、中村（三）委員"
     assert roster_of(meeting.body, date(2013, 7, 19)) == []
+
+
+def test_a_subheading_among_the_attendees_is_no_member():
+    text = (Path(__file__).parent / "files" / "minutes-attendee-subheading.txt").read_text()
+    TermFactory(body=BodyRuleFactory(body=BodyFactory(name=NAME)).body, number=14)
+    taken_over(text)
+    assert Member.objects.count() == 7
+    expected = parse(text).members
+    assert len(expected) == 7
+    for heading in (
+        "委員および臨時委員",
+        "会長及び委員",
+        "委員・専門委員",
+        "委員等",
+        "審議会委員",
+        "会長、副会長並びに委員",
+    ):
+        assert parse(text.replace("委員及び専門委員", heading)).members == expected, heading
+    assert parse(text.replace("、見本Ｇ", "及び見本Ｇ")).members == expected
+    for heading in ("事務局及び説明員", "事務局等", "事務局・実施機関"):
+        read = parse(text.replace("事務局", heading))
+        assert (read.members, read.ward_side) == (expected, parse(text).ward_side), heading

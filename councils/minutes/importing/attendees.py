@@ -17,7 +17,15 @@ _GROUPS = {
     ),
     "attendees": r"(?:出\s*席\s*)?委\s*員|出\s*席(?:\s*者)?",
 }
-_ANY = "|".join(f"(?P<{key}>{words})" for key, words in _GROUPS.items())
+_AND = "及び|および|並びに|ならびに"
+_MEMBERS = rf"(?:出席|審[議査]会)?(?:{MEMBER_ROLES})"
+_JOINER = rf"\s*(?:{_AND}|[・、])\s*"
+# A label may name several kinds of one group: 委員及び専門委員, 事務局・説明員.
+_LABELS = _GROUPS | {
+    "officials": rf"(?:{_GROUPS['officials']})(?:(?:{_AND}|・)(?:{_GROUPS['officials']})){{0,3}}",
+    "attendees": rf"{_MEMBERS}(?:{_JOINER}{_MEMBERS}){{1,4}}|審[議査]会委員|{_GROUPS['attendees']}",
+}
+_ANY = "|".join(f"(?P<{key}>{words})等?" for key, words in _LABELS.items())
 _CLOSE = r"[】〕］\]＞>》）)]"
 _FIRST = re.compile(rf"{NUMBERING}?\s*[【〔［\[＜<《（(]?\s*(?:{_ANY})(?:\s*{_CLOSE}\s*[：:]?|\s*[：:]|\s|$|(?=[（(]))")
 # Within a line a label needs its colon or its brackets; 委員 there is the end of a name.
@@ -25,7 +33,7 @@ _WITHIN = re.compile(
     rf"(?<=[\s、])(?=[（(](?:{_GROUPS['officials']})[）)])|"
     rf"(?<=[\s、。員）)])(?=[【〔［＜（(]?(?:{_GROUPS['absent']}|{_GROUPS['officials']})\s*[：:】〕］＞])|(?<=\S)(?=[（(]欠席\w*[：:])"
 )
-_SEPARATOR = re.compile(r"(?:[、，,；;／/\t]|(?<![ァ-ー])・|・(?![ァ-ー]))(?![^（()）【】]*[）)】])")
+_SEPARATOR = re.compile(rf"(?:{_AND}|[、，,；;／/\t]|(?<![ァ-ー])・|・(?![ァ-ー]))(?![^（()）【】]*[）)】])")
 _NOTE = re.compile(r"[（(【〔]([^（）()【】〔〕]*)[）)】〕]")
 _COUNT = re.compile(r"(?:\d+\s*[名人]中\s*)?(\d+)\s*[名人]")
 _COUNT_AND_NAMES = re.compile(r"^(?:委員)?\s*(\d+\s*[名人])\s*[（(](.{2,})[）)]$")

@@ -119,7 +119,7 @@ class MeetingsAhead(Secretariats):
 
     def dates(self, row: Any) -> Iterator[Due]:
         """Never late here: whether papers or answers are still missing, the meeting's own page says."""
-        yield from self.entry(row, is_event=True)
+        yield from self.entry(row, is_event=True, starts_at=row.starts_at, ends_at=row.ends_at, place=row.place)
         days = {
             "資料の提出期限": row.papers_due_on,
             "出欠の回答期限": row.reply_by,

@@ -284,7 +284,8 @@ class Endings(TaskSource):
         return self.read(self.permitted(ending(self.kind, self.day, AHEAD), self.actions))
 
     def dates(self, row: Any) -> Iterator[Due]:
-        return self.entry(row, title=f"{self.kind.short}：{row}", departments=[row.owner.full_name])
+        identity = f"{self.kind.code} {row.serializable_value(self.kind.identity)}"
+        return self.entry(row, title=f"{self.kind.short}：{row}", departments=[row.owner.full_name], identity=identity)
 
 
 class EndingsToAsk(Endings):
@@ -428,7 +429,7 @@ class Inspections(TaskSource):
         return self.line(row, state=state, step_url=row.add_url, case=case_key(models.OutsourcingVersion, row.record))
 
     def dates(self, row: Inspection) -> Iterator[Due]:
-        return self.entry(row, departments=[row.department])
+        return self.entry(row, departments=[row.department], identity=f"outsourcing {row.outsourcing}")
 
 
 @register

@@ -16,6 +16,7 @@ from common import months
 from common.views import download
 from common.wareki import format_date
 from disclosures.deadlines.office_days import OfficeDays
+from home.due.digests import digested
 from home.due.feed import calendar_file
 from home.due.groups import grouped
 from web.filters import select_box
@@ -66,11 +67,9 @@ def due_calendar(request: HttpRequest) -> HttpResponse:
 def due_calendar_file(request: HttpRequest) -> HttpResponse:
     """期限の暦のファイル: what is overdue or due from today on, as iCalendar; the filters of the page hold."""
     today = timezone.localdate()
-    by_day: dict[date | None, list[Due]] = defaultdict(list)
-    for due in _narrowed(dues(request.user, today), request.GET):
-        if due.day >= today or due.is_late(today):
-            by_day[due.day if due.day >= today else None].append(due)
-    found = [due for day, its in by_day.items() for due in _listed(its, request.GET, day, by_department=True)]
+    found = [due for due in _narrowed(dues(request.user, today), request.GET) if due.day >= today or due.is_late(today)]
+    if not request.GET.get("sort"):  # whoever chooses one category wants each of its deadlines
+        found = digested(found, today, request.GET.get("department", ""))
     return download(
         calendar_file(found, request.build_absolute_uri), f"期限_{today:%Y%m%d}.ics", "text/calendar; charset=utf-8"
     )
@@ -81,11 +80,11 @@ def _narrowed(found: list[Due], asked: QueryDict) -> list[Due]:
     return [due for due in found if sort in ("", due.category.code) and department in ("", *due.departments)]
 
 
-def _listed(found: list[Due], asked: QueryDict, day: date | None = None, *, by_department: bool = False) -> list[Due]:
+def _listed(found: list[Due], asked: QueryDict, day: date | None = None) -> list[Due]:
     """Many alike are one row, which leads to one for each department, and that to each of them."""
     if asked.get("sort") and asked.get("department"):
         return found
-    return grouped(found, _group_url(asked, day), by_department=by_department or bool(asked.get("sort")))
+    return grouped(found, _group_url(asked, day), by_department=bool(asked.get("sort")))
 
 
 def _group_url(asked: QueryDict, day: date | None) -> Callable[[Due, str], str]:

@@ -39,6 +39,7 @@ class Inspection:
     owner: int = 0
     activity_owner: int | None = None
     company_until: date = date.max
+    outsourcing: int = 0
 
     @property
     def url(self) -> str:
@@ -118,7 +119,7 @@ def next_inspections(records: Any, day: date) -> list[Inspection]:
     activity = ActivityVersion.objects.as_of(day).filter(activity=OuterRef("activity"))
     days = InspectionDays(day)
     rows = records.as_of(day).values(
-        *("pk", "subject", "activity_name", "partner_name"),
+        *("pk", "outsourcing", "subject", "activity_name", "partner_name"),
         owner_name=full_name_of(OWNER),
         owner_id=OWNER,
         activity_owner=Subquery(activity.order_by().values("department")[:1]),
@@ -136,5 +137,14 @@ def overdue_inspections(records: Any, day: date) -> list[Inspection]:
 
 def _inspection(row: Mapping[str, Any]) -> Inspection:
     title = row["subject"] or row["activity_name"]
-    facts = ("partner_name", "owner_name", "last_on", "due_on", "owner_id", "activity_owner", "company_until")
+    facts = (
+        "partner_name",
+        "owner_name",
+        "last_on",
+        "due_on",
+        "owner_id",
+        "activity_owner",
+        "company_until",
+        "outsourcing",
+    )
     return Inspection(row["pk"], title, *(row[name] for name in facts))

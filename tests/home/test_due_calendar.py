@@ -184,4 +184,4 @@ def test_many_alike_are_one_row_then_one_for_each_department_and_legal_deadlines
     weeks = office.get(f"{reverse(PAGE)}?month={days_ago(50):%Y-%m}").context["weeks"]
     assert [due.title for week in weeks for one in week for due in one["dues"]] == ["12件の実地検査"]
     events = Calendar.from_ical(office.get(reverse(FILE)).content).walk("VEVENT")
-    assert len({str(event["uid"]) for event in events}) == len(events) == 3
+    assert len({str(event["uid"]) for event in events}) == len(events) == 2

@@ -21,6 +21,7 @@ from records.sheets.kinds import OUTSOURCING
 from records.states import Route
 from registry.misfits import queries
 from tests.home.dashboards import tasks
+from tests.home.test_calendar_file import events
 from tests.incidents.factories import IncidentKindFactory, answered
 from tests.incidents.test_statements import texts
 from tests.organization.factories import person
@@ -302,3 +303,12 @@ def test_the_state_machine_keeps_the_companies_of_one_contract_apart():
             walk.aim(goal, newest=True)
             walk.let_days_pass()
     tally.require(["inspect_company", "change_company"])
+
+
+def test_an_inspection_keeps_its_uid_in_the_calendar_file_when_the_record_changes(ward):
+    (before,) = events(ward.clerk, "?sort=inspections")
+    accept(change(ward).proposal)
+    ward.travel(JUNE)
+    (after,) = events(person(Role.CLERK, ward.department), "?sort=inspections")
+    assert after["url"] != before["url"]
+    assert after["uid"] == before["uid"]

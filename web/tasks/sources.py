@@ -2,7 +2,7 @@
 
 from collections.abc import Callable, Collection, Hashable, Iterator, Sequence
 from dataclasses import dataclass, replace
-from datetime import date
+from datetime import date, time
 from functools import reduce
 from operator import attrgetter, or_
 from typing import Any, TypeVar, cast
@@ -71,6 +71,11 @@ class Due:
     part: str = ""  # tells several deadlines of one row apart, and stays when the row is edited
     is_legal: bool = False  # as its source is
     outside_title: str = ""  # for a calendar file; `queries.dues` sets it
+    identity: str = ""  # names its subject in a calendar file, where `url` changes with each version
+    starts_at: time | None = None
+    ends_at: time | None = None
+    place: str = ""
+    description: str = ""
 
     @property
     def department(self) -> str:

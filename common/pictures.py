@@ -9,6 +9,7 @@ from django.utils.text import Truncator
 from common import charts
 from common.exporting import Column
 from common.released import figure_as_released
+from common.tables.figures import FigureText
 
 UNKNOWN = "不明"
 _LABEL = 19  # characters, as many as a phone shows
@@ -89,7 +90,7 @@ COLUMNS = [
     Column("時点・対象", lambda row: row.picture.what),
     Column("区分", lambda row: row.label),
     Column("数えるもの", lambda row: row.column),
-    Column("数", lambda row: UNKNOWN if row.number is None else str(row.number)),
+    Column("数", lambda row: UNKNOWN if row.number is None else FigureText(row.number)),
 ]
 
 

@@ -24,7 +24,7 @@ from notices.models import Job
 from organization import rules
 from organization.models import Department
 from records.surveys.services.campaigns import DuePassed
-from web.columns import DATE, Column, Kind, extra_column
+from web.columns import DATE, NUMBER, Column, Kind, extra_column
 from web.editing import ActionView, ServiceFormView
 from web.filters import LinkFilter, ParameterFilter, SelectFilter
 from web.forms import MoveDueForm, ReasonForm
@@ -90,9 +90,9 @@ class DisposalListView(ListView):
         Column(
             "廃棄した日", lambda row: row.decided_on if row.has_destroyed else None, DATE, export_value="decided_on"
         ),
-        Column("廃棄", lambda row: f"{row.due}件", "num", plain="due", html=_due_cell),
-        Column("延長", lambda row: f"{row.extended}件", "num", plain="extended"),
-        Column("保存年限が未記入", lambda row: f"{row.unfilled}件", "num", plain="unfilled"),
+        Column("廃棄", lambda row: f"{row.due}件", NUMBER, plain="due", html=_due_cell),
+        Column("延長", lambda row: f"{row.extended}件", NUMBER, plain="extended"),
+        Column("保存年限が未記入", lambda row: f"{row.unfilled}件", NUMBER, plain="unfilled"),
     ]
 
     def filter_queryset(self, rows: Any) -> Any:

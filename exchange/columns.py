@@ -9,6 +9,7 @@ from import_export.fields import Field
 
 from common.limits import MAX_TEXT
 from common.plausibility.kinds import Kind
+from common.tables.figures import FigureText
 from common.text import control_fault
 from exchange.cells import Answer, Choice, Day, PartialDay, Text, UnknownValueError, plain
 from exchange.drafts import Draft, Unknown
@@ -94,7 +95,10 @@ class Column(Field):
 
     def export(self, instance: Mapping[str, Any], **kwargs: Any) -> str:
         """The cell of a row's state."""
-        return self.widget.render(instance.get(self.attribute))
+        text = self.widget.render(instance.get(self.attribute))
+        if self.kind is Kind.COUNT:
+            return FigureText(text)
+        return text
 
     def show(self, value: Any) -> str:
         """The cell of a value."""

@@ -7,6 +7,7 @@ from typing import Any
 from django.urls import reverse
 
 from common.municipality import localize
+from common.tables.figures import FigureText
 from common.tables.writing import csv_bytes
 from public import custom_fields
 from public.entries import Entry, Event, Page
@@ -76,7 +77,13 @@ def as_table(register: Register, setting: Setting, absolute: Absolute) -> tuple[
     """The register of today as Japanese headings and rows, in the order of the JSON."""
     columns = _frame(register.kind) | labels(register.fields(setting))
     cells = (_frame_of(entry, day, absolute) | entry.told for entry, day in _today(register, setting))
-    return list(columns.values()), [[row[key] or "" for key in columns] for row in cells]
+    return list(columns.values()), [[_cell(key, row[key] or "") for key in columns] for row in cells]
+
+
+def _cell(key: str, text: str) -> str:
+    if key == "persons":
+        return FigureText(text)
+    return text
 
 
 def as_csv(register: Register, setting: Setting, absolute: Absolute) -> bytes:

@@ -4,6 +4,7 @@ from collections.abc import Callable, Iterator, Mapping
 from typing import Any, NamedTuple
 
 from common.released import figure_as_released
+from common.tables.figures import FigureText
 from reports.models import CARRIED_FIGURES
 from reports.provenance import detail_mark, mark_in, marked
 from reports.texts import FIGURES as PLACES
@@ -26,7 +27,7 @@ FIGURES: Columns = [
     ("区分", lambda row: row.part),
     ("項目", lambda row: row.label),
     ("単位", lambda row: row.unit),
-    ("数", lambda row: row.number),
+    ("数", lambda row: FigureText(row.number)),
 ]
 INCIDENTS: Columns = [  # released
     ("番号", lambda row: str(row["number"])),
@@ -34,7 +35,7 @@ INCIDENTS: Columns = [  # released
     ("発生した月", lambda row: row["month"]),
     ("起こした者", lambda row: row["actor"]),
     ("内容", lambda row: row["summary"]),
-    ("影響のあった数", lambda row: "、".join(row["figures"])),
+    ("影響のあった数", lambda row: FigureText("、".join(row["figures"]))),
     ("原因", lambda row: row["cause"]),
     ("所管", lambda row: "、".join(row["departments"])),
 ]

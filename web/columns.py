@@ -15,6 +15,7 @@ from django.utils.safestring import SafeString
 
 from common import exporting
 from common.countdown import Countdown
+from common.tables.figures import FigureText
 from common.templatetags.ui import due, icon, moment_text, state_chip
 from common.templatetags.wording import grouped, wareki_dense
 from common.wareki import PartialDate
@@ -42,7 +43,7 @@ class Column:
     """A column.
 
     value    days, moments and whole numbers are formatted, and None is empty
-    css      the cell's classes; "r" and "c" align the heading too
+    css      the cell's classes; "r" and "c" align the heading too. NUMBER, like Kind.NUMBER, exports a number
     link     True for the row's own URL, or where the cell leads (nowhere when empty)
     html     the cell on the page, where that is more than its text
     below    HTML behind the link
@@ -98,8 +99,13 @@ class Column:
 
     def for_export(self) -> exporting.Column:
         """The same column in a file."""
-        value = self.export_value or self.value
-        return exporting.Column(self.label, lambda row: _as_text(_read(value, row)), self.is_main, self.export_label)
+        return exporting.Column(self.label, self._exported, self.is_main, self.export_label)
+
+    def _exported(self, row: object) -> str:
+        value = _read(self.export_value or self.value, row)
+        if type(value) is int or self.kind is Kind.NUMBER or self.css == NUMBER:
+            return FigureText(_as_text(value))
+        return _as_text(value)
 
     def heading_cell(self, sort_url: str = "", direction: str | None = None) -> str:
         """Its <th>. `direction` is its aria-sort, "" for none, where the list is not in its own order."""

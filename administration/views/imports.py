@@ -11,6 +11,7 @@ from django.utils.functional import cached_property
 from django.views.decorators.http import require_GET, require_POST
 
 from common.paging import ListPage
+from common.plausibility.kinds import Kind
 from common.tables.writing import xlsx_bytes
 from common.templatetags.ui import chip
 from common.views import download, go_to
@@ -140,8 +141,9 @@ class ImportColumnsView(ImportValuesView):
 def blank_table(request: HttpRequest, code: str) -> FileResponse:
     """ひな型: an Excel book with the headings of a register, to be filled in."""
     register = _register(request.user, code)
-    headings = [column.label for column in register.resource().columns if column.exported and not column.readonly]
-    book = BytesIO(xlsx_bytes(headings, [], register.label))
+    columns = [column for column in register.resource().columns if column.exported and not column.readonly]
+    counts = [column.label for column in columns if column.kind is Kind.COUNT]
+    book = BytesIO(xlsx_bytes([column.label for column in columns], [], register.label, figure_columns=counts))
     name = f"{register.label}.xlsx"
     return FileResponse(book, as_attachment=True, filename=name, content_type=MEDIA_TYPES[FileType.XLSX])
 

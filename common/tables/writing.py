@@ -4,7 +4,7 @@ import csv
 import io
 import re
 import unicodedata
-from collections.abc import Iterable, Sequence
+from collections.abc import Collection, Iterable, Sequence
 from dataclasses import replace
 from itertools import islice
 from typing import Any, BinaryIO
@@ -12,6 +12,7 @@ from typing import Any, BinaryIO
 from common import progress
 from common.tables import limits
 from common.tables.characters import code_points, in_cp932, twinned, twins, units
+from common.tables.figures import FigureText, number_in
 from common.tables.guards import guard, guard_typed
 from common.tables.shapes import CONDITIONS_SHEET, Replacement, TableError, Written
 
@@ -54,9 +55,17 @@ def write_csv(file: BinaryIO, columns: Sequence[str], rows: Iterable[Sequence[st
 
 
 def xlsx_bytes(
-    columns: Sequence[str], rows: Iterable[Sequence[str]], title: str = "一覧", conditions: Sequence[Sequence[str]] = ()
+    columns: Sequence[str],
+    rows: Iterable[Sequence[str]],
+    title: str = "一覧",
+    conditions: Sequence[Sequence[str]] = (),
+    figure_columns: Collection[str] = (),
 ) -> bytes:
-    """An Excel book, every cell a text; `conditions` get a second sheet. TableError for a cell longer than it holds."""
+    """Return an Excel book in which an exact `FigureText` is a number, and every other cell a text.
+
+    `conditions` get a second sheet. What is typed below the rows stays a text too, except under figures and in
+    `figure_columns`. Raises TableError for a cell that is longer than Excel holds.
+    """
     from openpyxl import Workbook  # seldom needed, and slow to load at each start
     from openpyxl.styles import Font
     from openpyxl.utils import get_column_letter
@@ -69,14 +78,18 @@ def xlsx_bytes(
     sheet = book.create_sheet(_sheet_title(title))
     sheet.freeze_panes = "A2"
     for position, width in enumerate(_widths(columns, rows), start=1):
-        sheet.column_dimensions[get_column_letter(position)].width = width
+        dimension = sheet.column_dimensions[get_column_letter(position)]
+        dimension.width = width
+        has_figures = any(isinstance(cells[position - 1], FigureText) for cells in rows)
+        if not has_figures and columns[position - 1] not in figure_columns:
+            dimension.number_format = "@"
     sheet.append([_cell(sheet, text, font=Font(bold=True)) for text in texts[0]])
     file = io.BytesIO()
     try:
         for line in progress.tracked(texts[1:]):
             sheet.append([_cell(sheet, text) for text in line])
         if conditions:
-            _add_conditions(book, [*conditions, ("件数", f"{len(rows):,}件")])
+            _add_conditions(book, [*conditions, ("件数", FigureText(f"{len(rows):,}件"))])
     finally:
         book.save(file)  # also when the work is abandoned: only this removes the sheet's temporary file
     return file.getvalue()
@@ -115,13 +128,21 @@ def _text(number: int, column: str, cell: str) -> str:
             f"{number}行目の「{column}」は{len(cell):,}字あり、Excelのセルに入りません"
             f"（{limits.MAX_CELL:,}字まで）。CSVで出力してください。"
         )
+    if isinstance(cell, FigureText):
+        return FigureText(text)
     return text
 
 
 def _cell(sheet: Any, text: str, font: Any = None) -> Any:
     from openpyxl.cell import WriteOnlyCell
 
-    cell = WriteOnlyCell(sheet, text)
+    if number := number_in(text):
+        cell = WriteOnlyCell(sheet, number.value)
+        cell.number_format = number.number_format
+        return cell
+    if isinstance(text, FigureText) and not text:
+        return None  # an empty text would break a formula, and make a text of the figure that is typed there
+    cell = WriteOnlyCell(sheet, str(text))
     # Never a formula or an error, whatever it looks like; and a text again after the cell was edited.
     cell.data_type = "s"
     cell.number_format = "@"

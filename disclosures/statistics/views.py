@@ -10,6 +10,7 @@ from django.views.decorators.http import require_GET
 
 from common import charts, exporting, fiscal_year
 from common.exporting import Column
+from common.tables.figures import FigureText
 from common.year_input import requested_year
 from disclosures.appeals.figures import results_after_appeal
 from disclosures.kinds import RequestKind
@@ -40,8 +41,8 @@ COLUMNS = [
     Column("請求の種類", lambda row: row.part),
     Column("区分", lambda row: row.label),
     Column("数えるもの", lambda row: row.unit),  # released
-    Column("数", lambda row: str(row.cell.count)),
-    Column("前年度", lambda row: "" if row.cell.before is None else str(row.cell.before)),
+    Column("数", lambda row: FigureText(row.cell.count)),
+    Column("前年度", lambda row: FigureText("" if row.cell.before is None else row.cell.before)),
 ]
 
 

@@ -8,6 +8,7 @@ from django.utils import timezone
 from django.views.decorators.http import require_GET
 
 from common import exporting, fiscal_year, regime
+from common.tables.figures import FigureText
 from organization import rules
 from reports import answers
 from reports.facts import facts_of
@@ -25,7 +26,7 @@ from web.lists import ListView
 ANSWERS = [
     exporting.Column("区分", lambda row: row.part),
     exporting.Column("項目", lambda row: row.question),
-    exporting.Column("回答", lambda row: row.text),
+    exporting.Column("回答", lambda row: FigureText(row.text)),
 ]
 # `?of=`: which of the yearly questions.
 QUESTIONS = {

@@ -129,7 +129,7 @@ def test_files_and_json_have_the_same_rows_and_state_their_conditions(office):
     content = get(office, f"{query}&export=xlsx").content
     rows, conditions = (list(sheet.values) for sheet in load_workbook(io.BytesIO(content)))
     assert conditions[0] == ("一覧", "事故の一覧。発生の昇順。")
-    assert conditions[2:] == [("条件", "所管課から報告"), ("条件", "部：区民部"), ("件数", "2件")]
+    assert conditions[2:] == [("条件", "所管課から報告"), ("条件", "部：区民部"), ("件数", 2)]
     assert [sheet.name for sheet in read_book("a.xlsx", content).sheets] == ["事故"]
     answer = get(office, f"{query}&format=json").json()
     assert [tuple(answer["columns"]), *(tuple(one or None for one in row.values()) for row in answer["rows"])] == rows

@@ -10,6 +10,7 @@ from django.views.decorators.http import require_GET
 
 from common import charts, exporting, fiscal_year
 from common.exporting import Column
+from common.tables.figures import FigureText
 from common.views import as_of
 from incidents.models import Incident
 from incidents.publication import counts, yearly
@@ -20,7 +21,7 @@ from organization import rules
 COLUMNS = [
     Column("分け方", lambda row: "起こした者" if row[0].key == "actor" else row[0].heading),  # released
     Column("区分", lambda row: row[1].label),
-    Column("件数", lambda row: str(row[1].cases)),
+    Column("件数", lambda row: FigureText(row[1].cases)),
 ]
 
 

@@ -84,7 +84,8 @@ def test_a_roster_loses_its_marks_and_total_and_asks_about_a_doubtful_name(ward)
     asked = client.post(url, previewed())
     assert (asked.status_code, "4行目：「見本 ?郎」：文字化け" in asked.text) == (422, True)
     assert not Designation.objects.filter(token=token).exists()
-    assert client.post(url, form_of(asked) | {"confirmed_names": "見本 ?郎"}).status_code == 303
+    assert "2行目：「31」：登録済みの番号より桁が少なく" in asked.text
+    assert client.post(url, form_of(asked) | {"confirmed_names": ["見本 ?郎", "31", "32", "33"]}).status_code == 303
     assert Designation.objects.filter(token=token).count() == 3
     token = uuid.uuid4()
     assert client.post(url, previewed()).status_code == 303  # a name on the roster is not asked about again

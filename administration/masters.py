@@ -9,7 +9,7 @@ from django.urls import reverse
 from django.utils import timezone
 
 from administration.layouts.versions import is_on
-from administration.master_data.registry import Group, Master, register
+from administration.master_data.registry import Group, Master, Occasion, register
 from organization import accounts, services
 from organization.admin import AssignmentForm, UserForm, WardForm
 from organization.models import Assignment, Department, OrganHead, Succession, User, Ward
@@ -63,6 +63,7 @@ register(
         note="名称を変更すると、その名称で始まる審議体の名称も変わります。同じ日に担当課を変更すると、その組織と事務局の名称も"
         "変わります。後日の課名の変更は、「組織改正」でも登録してください。発出済みの書類は変わりません。",
         is_single=True,
+        occasions=[Occasion("address", "庁舎の所在地や電話番号が変わった", 30)],
     ),
     Master(
         "departments",
@@ -107,6 +108,7 @@ register(
         initial=lambda: {"valid_from": timezone.localdate()},
         save=lambda row, values, actor, reason: accounts.save_assignment(row, actor=actor, reason=reason),
         note="人事異動で後任に引き継ぐ場合は、「担当と異動」の「一括異動」または「異動・引継ぎ」で行ってください。",
+        can_change=False,
     ),
     Master(
         "organ-heads",
@@ -115,6 +117,8 @@ register(
         "通知書の発出者として記載する職名と氏名です。",
         ["title", "name", "organ"],
         action=_ADMINISTRATOR,
+        series=["organ"],
+        occasions=[Occasion("head", "区長などが交代した", 20)],
     ),
     Master(
         "successions",

@@ -10,5 +10,6 @@ register(
         Group.AUDITS,
         "全項目評価と第三者点検の範囲、意見聴取の日数です。",
         ["basis", "hearing_days"],
+        series=(),
     ),
 )

@@ -11,13 +11,22 @@ register(
         "監査で確認する項目です。",
         ["mark", "text", "register"],
         search=("text",),
+        series=["mark"],
     ),
-    Master("training-kinds", TrainingKind, Group.AUDITS, "研修の記録で選択する種別です。", ["name", "position"]),
+    Master(
+        "training-kinds",
+        TrainingKind,
+        Group.AUDITS,
+        "研修の記録で選択する種別です。",
+        ["name", "position"],
+        can_change=False,
+    ),
     Master(
         "watch-policies",
         WatchPolicy,
         Group.AUDITS,
         "夜間の操作や大量の変更として抽出する基準です。",
         ["mass_count", "night_from", "night_to"],
+        series=(),
     ),
 )

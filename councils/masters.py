@@ -21,6 +21,7 @@ register(
         Group.COUNCILS,
         "定足数と、会議の回数・諮問番号の付け方です。",
         ["body", "quorum", "session_restart", "consultation_restart"],
+        series=["body"],
     ),
     Master(
         "council-terms",

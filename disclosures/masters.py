@@ -1,6 +1,6 @@
 """The masters of disclosure requests."""
 
-from administration.master_data.registry import Group, Master, register
+from administration.master_data.registry import Group, Master, Occasion, register
 from disclosures.admin import excess_warning
 from disclosures.deadlines.forms.policies import TermPolicyForm
 from disclosures.models import (
@@ -27,6 +27,8 @@ register(
         ["kind", "regime", "days", "extension_days", "is_confirmed", Column("警告", excess_warning)],
         form=TermPolicyForm,
         filters=["regime"],
+        series=["kind"],
+        occasions=[Occasion("terms", "条例の決定期限が変わった", 50)],
     ),
     Master(
         "ordinance-holidays",
@@ -41,6 +43,8 @@ register(
         Group.DISCLOSURES,
         "条例などで定める開示請求の手数料、写しの費用、納付方法および減免です。",
         ["payment", "request_fee", "sheet_cost", "colour_cost", "disc_cost"],
+        series=(),
+        occasions=[Occasion("fees", "手数料や写しの費用を改定した", 40)],
     ),
     Master(
         "execution-policy",
@@ -56,6 +60,7 @@ register(
         Group.DISCLOSURES,
         "墨塗りした写しを、作成者とは別の職員が確認するかどうかです。登録がないときは、担当者が1人の場合を除き、確認が必要です。",
         [Column("方針", str), "source_note"],
+        series=(),
     ),
     Master(
         "requester-kinds",
@@ -63,6 +68,7 @@ register(
         Group.DISCLOSURES,
         "受付で選択する、本人、代理人などの区分です。",
         ["name", "is_representative"],
+        can_change=False,
     ),
     Master(
         "proof-kinds",
@@ -70,6 +76,7 @@ register(
         Group.DISCLOSURES,
         "本人確認と代理権の確認に使用する書類です。",
         ["name", "proves", "fresh_days"],
+        can_change=False,
     ),
     Master(
         "grounds",
@@ -79,6 +86,7 @@ register(
         ["article", "words", "kind", "regime"],
         search=("article", "words"),
         filters=["regime", "kind"],
+        can_change=False,
     ),
     Master(
         "reason-phrases",
@@ -94,6 +102,7 @@ register(
         Group.DISCLOSURES,
         "請求の件数を集計する単位です。",
         ["counted_by"],
+        series=(),
     ),
     Master(
         "day-bands",

@@ -1,6 +1,6 @@
 """The setting of approval."""
 
-from administration.master_data.registry import Group, Master, register
+from administration.master_data.registry import Group, Master, Occasion, register
 from dispatches.models import ApprovalPolicy
 from web.columns import Column
 
@@ -14,5 +14,6 @@ register(
         note="このシステムで決裁するには、起案する課の課長（監査の資料は監査）の利用者が必要です。"
         "「自治体」で担当者が1人と設定している間は、この設定にかかわらず、決裁日と決裁者を記録します。",
         is_single=True,
+        occasions=[Occasion("approval", "決裁の方法を変更した", 80)],
     ),
 )

@@ -3,7 +3,7 @@
 import re
 from datetime import date
 
-from django.db.models import QuerySet
+from django.db.models import Count, QuerySet
 
 from common import counter
 from common.municipality import Municipality, current
@@ -24,6 +24,20 @@ def starting_values(department: Department, day: date) -> dict[str, str]:
     if policy is not None:
         values |= {name: getattr(policy, name) for name in COUNTERS}
     return values | {"request_office": values.get("request_office") or _request_office(_files_on(day), day)}
+
+
+def present_counters(day: date) -> dict[str, str]:
+    """Return the three counters as they hold on `day`: from the policy, the settings, or else most of the files."""
+    policy = FilePolicy.objects.as_of(day).first() or FilePolicy()
+    texts = {name: getattr(policy, name) for name in COUNTERS}
+    texts["request_office"] = policy.request_office or _request_office(_files_on(day), day)
+    return {name: text or _most_common(name, day) for name, text in texts.items()}
+
+
+def _most_common(name: str, day: date) -> str:
+    files = PersonalFileVersion.objects.as_of(day).exclude(**{name: ""})
+    counted = files.values_list(name).annotate(files=Count("pk")).order_by("-files", name)
+    return next((text for text, _ in counted[:1]), "")
 
 
 def public_request_office(day: date) -> str:

@@ -2,11 +2,14 @@
 
 from django.utils import timezone
 
-from administration.master_data.registry import Group, Master, register
+from administration.master_data.registry import Group, Master, Occasion, register
+from file_register.defaults import COUNTERS, present_counters
 from file_register.models import FilePolicy
+from file_register.policy_forms import FilePolicyForm
 from organization import rules
 from organization.models import User
 from registry.copies import queries
+from web.columns import Column
 
 
 def _update_url(user: User) -> str:
@@ -21,7 +24,24 @@ register(
         FilePolicy,
         Group.REGISTERS,
         "単票に記載する請求の窓口と、1,000人未満のファイルの公表の有無です。",
-        ["basis", "publishes_small"],
+        [Column("方針", str), Column("請求の窓口", "request_office"), "publishes_small"],
         after_save=_update_url,
+        form=FilePolicyForm,
+        series=(),
+        fallbacks=present_counters,
+        may_stay_undecided=True,
+        occasions=[
+            Occasion(
+                "counter",
+                "請求の窓口が移転した",
+                10,
+                COUNTERS,
+                see_also={
+                    "execution-policy": "決定通知書に記載する開示の場所",
+                    "municipality": "通知書に記載する所在地",
+                },
+            ),
+            Occasion("small-files", "1,000人未満のファイルの公表の有無を決めた", 90, ["publishes_small", "basis"]),
+        ],
     ),
 )

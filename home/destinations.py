@@ -120,6 +120,9 @@ def _settings() -> Iterator[Destination]:
         fields = "、".join(str(field.verbose_name) for field in master.model._meta.fields if field.editable)
         link = Link(master.title, master.index_url, ("master_rows",))
         yield Destination(Kind.SETTING, link, about, lines=(about, fields))
+        for occasion in master.occasions:
+            link = Link(localize(occasion.title), master.occasion_url(occasion), (master.action,))
+            yield Destination(Kind.SETTING, link, master.title)
 
 
 def _sections() -> Iterator[Destination]:

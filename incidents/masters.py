@@ -1,6 +1,6 @@
 """The masters of incidents."""
 
-from administration.master_data.registry import Group, Master, register
+from administration.master_data.registry import Group, Master, Occasion, register
 from incidents.admin import PublicationPolicyForm
 from incidents.cases.first_hour import standard_response
 from incidents.models import CauseCode, IncidentKind, LeakPolicy, PublicationPolicy, ResponsePolicy
@@ -15,6 +15,8 @@ register(
         "事故を報告した課に表示する手順と電話番号です。登録するまでは、標準の手順を表示します。",
         ["basis", "telephone"],
         initial=standard_response,
+        series=(),
+        occasions=[Occasion("telephone", "事故の連絡先が変わった", 70, ["telephone"])],
     ),
     Master(
         "leak-policies",
@@ -22,6 +24,7 @@ register(
         Group.INCIDENTS,
         "条例要配慮個人情報の定めの有無です。報告義務の判定に使用します。",
         ["basis", "names_ordinance_care"],
+        series=(),
     ),
     Master(
         "publication-policies",
@@ -30,5 +33,6 @@ register(
         "直ちに公表する事故と、一括して公表する間隔です。",
         ["basis", "batch_months", "by_decision"],
         form=PublicationPolicyForm,
+        series=(),
     ),
 )

@@ -1,6 +1,6 @@
 """The masters of the public pages."""
 
-from administration.master_data.registry import Group, Master, register
+from administration.master_data.registry import Group, Master, Occasion, register
 from public import synonyms
 from public.admin import PublicPolicyForm
 from public.models import PublicPolicy, SynonymList
@@ -14,6 +14,16 @@ register(
         "公表する項目、オープンデータの利用条件、問合せ先、開示等請求の受付時間と郵送の案内です。",
         ["basis", "keeps_names", "licence"],
         form=PublicPolicyForm,
+        series=(),
+        occasions=[
+            Occasion(
+                "contact",
+                "受付時間や問合せ先が変わった",
+                60,
+                ["contact", "request_hours", "postal_guide"],
+                see_also={"execution-policy": "決定通知書に記載する開示の時間"},
+            )
+        ],
     ),
     Master(
         "synonyms",

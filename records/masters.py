@@ -12,6 +12,7 @@ register(
         ["wording", "scope", "article", "number"],
         search=("wording",),
         filters=["scope"],
+        series=["scope", "article", "number"],
     ),
     Master(
         "lead-times",
@@ -33,6 +34,14 @@ register(
         Group.REGISTERS,
         "状況調査で理由の記入を求める増減の割合です。",
         ["basis", "jump_percent"],
+        series=(),
     ),
-    Master("retention-periods", RetentionPeriod, Group.REGISTERS, "文書の保存年限の区分です。", ["name", "years"]),
+    Master(
+        "retention-periods",
+        RetentionPeriod,
+        Group.REGISTERS,
+        "文書の保存年限の区分です。",
+        ["name", "years"],
+        can_change=False,
+    ),
 )

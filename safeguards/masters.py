@@ -22,5 +22,6 @@ register(
         ["name", "department", "months", "has_my_number"],
         search=("name",),
         initial=lambda: {"valid_from": timezone.localdate().replace(day=1)},
+        can_change=False,
     ),
 )

@@ -1,12 +1,14 @@
 """The forms of the master pages, made from a master's model and form."""
 
 from collections.abc import Sequence
+from functools import cached_property
 from typing import Any
 
 from django import forms
 from django.core.exceptions import NON_FIELD_ERRORS, ValidationError
 from django.db import models
 from django.utils import timezone
+from django.utils.html import format_html
 
 from administration.master_data.registry import Master
 from administration.master_data.services import lock_of
@@ -25,6 +27,7 @@ class MasterForm(WardFormMixin, LastDayForm, forms.ModelForm):
     """A row with its lock, and with the reason where it is stored already."""
 
     SECTIONS = ()  # two columns, as a CaseForm
+    master: Master
     shown: Sequence[str] = ()  # where the page asks for some fields only
 
     lock = forms.IntegerField(widget=forms.HiddenInput)
@@ -40,11 +43,24 @@ class MasterForm(WardFormMixin, LastDayForm, forms.ModelForm):
             self.initial["lock"] = lock_of(self.instance)
         if self.instance.pk is not None:
             self.fields[REASON] = forms.CharField(label="変更の理由", help_text="変更履歴に記録されます。")
+        self.explain_fallbacks()
         hide_settings(self)
         for name, field in self.fields.items():
             if isinstance(field, forms.ChoiceField) and isinstance(field.widget, forms.Select):
                 self._prepare_select(name, field)
         self.order_fields([*(name for name in self.fields if name not in _LAST), *_LAST])
+
+    @cached_property
+    def fallbacks(self) -> dict[str, str]:
+        """Return what holds today in place of the row's empty fields."""
+        if self.master.fallbacks is None or self.shown:
+            return {}
+        texts = self.master.fallbacks(timezone.localdate())
+        return {name: text for name, text in texts.items() if text and not getattr(self.instance, name)}
+
+    def explain_fallbacks(self) -> None:
+        for name, text in self.fallbacks.items():
+            self.fields[name].help_text = format_html("現在の内容：{}", text)
 
     @property
     def first_fields(self) -> list[forms.BoundField]:
@@ -75,16 +91,19 @@ class MasterForm(WardFormMixin, LastDayForm, forms.ModelForm):
             self.initial[name] = offered[0]
 
 
-def form_for(master: Master, *, shown: Sequence[str] = ()) -> type[forms.ModelForm]:
+def form_for(
+    master: Master, *, shown: Sequence[str] = (), base: type[MasterForm] = MasterForm
+) -> type[forms.ModelForm]:
     """The master's own form, with its checks, in the application's look."""
     own = getattr(master.form, "Meta", None)
     fields = master.fields or getattr(own, "fields", "__all__")
     meta = type("Meta", (own,) if own else (), {"model": master.model, "fields": fields, "formfield_callback": _field})
-    bases = (MasterForm,) if master.form is forms.ModelForm else (MasterForm, master.form)
+    bases = (base,) if master.form is forms.ModelForm else (base, master.form)
     notes = {"valid_from": "空欄のときは当初から"} | dict(
         master.optional_notes or getattr(master.form, "optional_notes", {})
     )
-    return type(f"{master.model.__name__}Form", bases, {"Meta": meta, "shown": shown, "optional_notes": notes})
+    attributes = {"Meta": meta, "master": master, "shown": shown, "optional_notes": notes}
+    return type(f"{master.model.__name__}Form", bases, attributes)
 
 
 def _field(column: models.Field, **kwargs: Any) -> forms.Field | None:

@@ -12,7 +12,7 @@ from django.utils.html import format_html_join
 from django.utils.text import Truncator
 
 from administration.master_data.forms import REASON, form_for
-from administration.master_data.registry import Group, Master, all_masters
+from administration.master_data.registry import Group, Master, Occasion, all_masters
 from common.boxes import one_text
 from common.templatetags.ui import chip
 from organization import rules
@@ -31,6 +31,20 @@ def index_for(user: User) -> list[tuple[str, list[tuple[Master, bool]]]]:
     found = list(zip(masters, User.objects.filter(pk=user.pk).annotate(**asked).values_list(*asked).get(), strict=True))
     groups = [(group.value, [line for line in found if line[0].group is group]) for group in Group]
     return [(heading, lines) for heading, lines in groups if lines]
+
+
+def occasions_for(user: User) -> list[tuple[Occasion, Master, str]]:
+    """Return each occasion with its master and its form's URL, which is empty where only an administrator may write."""
+    found = []
+    for master in all_masters().values():
+        if not master.is_on:
+            continue
+        for occasion in master.occasions:
+            url = ""
+            if rules.may(user, master.action):
+                url = master.occasion_url(occasion)
+            found.append((occasion, master, url))
+    return sorted(found, key=lambda line: line[0].order)
 
 
 def visible_rows(master: Master, user: User) -> QuerySet:
@@ -95,7 +109,9 @@ def _column(master: Master, name: str) -> Column:
     if field.choices:
         return Column(label, f"get_{name}_display", "nowrap")
     if isinstance(field, models.BooleanField):
-        return Column(label, lambda row: _YES_OR_NO[bool(getattr(row, name))], expression=name, choices=_YES_OR_NO)
+        return Column(
+            label, lambda row: _YES_OR_NO.get(getattr(row, name), "未確認"), expression=name, choices=_YES_OR_NO
+        )
     if isinstance(field, models.DateField):
         return Column(label, name, DATE)
     if isinstance(field, models.IntegerField):
@@ -106,7 +122,9 @@ def _column(master: Master, name: str) -> Column:
 def _action_links(master: Master, main: Column, today: date) -> Callable[[Any], Any]:
     def links(row: Any) -> Any:
         pages = [("edit_master", "編集"), *([("end_master", "終了")] if may_be_ended(master, row, today) else [])]
-        anchors = ((row_url(route, master, row), label, main.text(row)) for route, label in pages)
+        anchors = [(row_url(route, master, row), label, main.text(row)) for route, label in pages]
+        if master.is_changeable and may_be_ended(master, row, today):
+            anchors.insert(0, (f"{master.change_url}?row={row.pk}", "変更", main.text(row)))
         return format_html_join("　", '<a href="{0}" aria-label="{1}：{2}">{1}</a>', anchors)
 
     return links

@@ -1,7 +1,9 @@
 """The declaration of a master table, and the registry that each app fills from its `masters.py`."""
 
+import dataclasses
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import KW_ONLY, dataclass
+from datetime import date
 from enum import Enum
 from functools import cache
 from typing import Any
@@ -33,6 +35,21 @@ Save = Callable[[Any, Mapping[str, Any], User, str], AccessChange | None]
 
 
 @dataclass(frozen=True)
+class Occasion:
+    """Something that happens in an office and calls for a setting. The index lists these first, by `order`.
+
+    fields    those that it concerns; the form folds the others away
+    see_also  other masters by code, each with what must be changed there
+    """
+
+    code: str
+    title: str
+    order: int
+    fields: Sequence[str] = ()
+    see_also: Mapping[str, str] = dataclasses.field(default_factory=dict)
+
+
+@dataclass(frozen=True)
 class Master:
     """A tracked table with pages for its list, a row, a new row, an edit and the end of a row's validity.
 
@@ -57,6 +74,12 @@ class Master:
     after_save   where any save leads the user, unless it gives an empty URL
     listed       narrows the rows of its list
     links        labels and URLs on a row's page
+    series       the fields that the periods of one setting share; empty where the table is one setting, and None
+                 where its rows are items of a list
+    can_change   False where a row cannot be followed by a changed copy, as when its name is unique
+    fallbacks    what holds on a day for the fields that are empty
+    may_stay_undecided  whether a first row can leave its questions open
+    occasions    what leads an office to it
     """
 
     code: str
@@ -83,6 +106,11 @@ class Master:
     after_save: Callable[[User], str] | None = None
     listed: Callable[[QuerySet], QuerySet] = QuerySet.all
     links: Callable[[Any], Sequence[tuple[str, str]]] | None = None
+    series: Sequence[str] | None = None
+    can_change: bool = True
+    fallbacks: Callable[[date], Mapping[str, str]] | None = None
+    may_stay_undecided: bool = False
+    occasions: Sequence[Occasion] = ()
 
     @property
     def title(self) -> str:
@@ -103,6 +131,24 @@ class Master:
     def is_endable(self) -> bool:
         """Whether it has the page that ends a row's validity."""
         return self.can_end and self.has_period
+
+    @property
+    def is_changeable(self) -> bool:
+        """Say whether it has the page that changes a row from a day on."""
+        return self.can_change and self.is_endable
+
+    @property
+    def is_one_setting(self) -> bool:
+        return self.series is not None and not self.series
+
+    @property
+    def change_url(self) -> str:
+        return reverse("change_master", args=[self.code])
+
+    def occasion_url(self, occasion: Occasion) -> str:
+        if self.is_single:
+            return self.create_url
+        return f"{self.change_url}?occasion={occasion.code}"
 
     @property
     def list_url(self) -> str:

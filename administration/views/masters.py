@@ -38,7 +38,11 @@ class MasterIndexView(PageMixin, generic.View):
 
     def get(self, request: HttpRequest) -> HttpResponse:
         """The page."""
-        context = {"groups": presenting.index_for(self.user), "closed_days_group": Group.DISCLOSURES.value}
+        context = {
+            "groups": presenting.index_for(self.user),
+            "closed_days_group": Group.DISCLOSURES.value,
+            "occasions": presenting.occasions_for(self.user),
+        }
         return render(request, "administration/master_list.html", context)
 
 
@@ -100,7 +104,8 @@ class MasterRowsView(MasterMixin, ListView):
         may_create = self.may_edit and master.can_create and not (master.is_single and page.rows)
         has_own_page = master.create_page and rules.may(self.user, master.create_page)
         url = reverse(master.create_page) if has_own_page else master.create_url
-        return {"master": master, "create_url": url if may_create else ""}
+        offers_change = self.may_edit and master.is_one_setting and bool(page.rows or master.may_stay_undecided)
+        return {"master": master, "create_url": url if may_create else "", "offers_change": offers_change}
 
 
 class MasterDetailView(MasterMixin, generic.View):

@@ -14,9 +14,12 @@ class FilePolicy(TrackedModel):
     valid_from = models.DateField("適用開始日", null=True, blank=True, help_text="空欄の場合は、開始日を限定しません。")
     valid_to = models.DateField("適用終了日の翌日", null=True, blank=True)  # first day no longer in force
     publishes_small = models.BooleanField(
-        "1,000人に満たないファイルも公表する", help_text="条例個人情報ファイル簿として公表する場合に選択します。"
+        "1,000人に満たないファイルも公表する",
+        null=True,
+        blank=True,
+        help_text="条例個人情報ファイル簿として公表する場合に選択します。",
     )
-    basis = models.CharField("根拠", max_length=200, help_text="条例、規則、要綱などの名称と条")
+    basis = models.CharField("根拠", max_length=200, blank=True, help_text="条例、規則、要綱などの名称と条")
     request_office = models.TextField("開示請求等を受理する組織の名称および所在地（10）", blank=True)
     proposal_office = models.TextField("提案を受ける組織の名称および所在地（14）", blank=True)
     anonymised_office = models.TextField("作成後の提案を受ける組織の名称および所在地（16）", blank=True)
@@ -37,9 +40,11 @@ class FilePolicy(TrackedModel):
         ]
 
     def __str__(self) -> str:
-        return self.basis
+        return self.basis or "窓口の設定"
 
     def clean(self) -> None:
-        """Periods must not overlap (ValidationError)."""
+        """Periods must not overlap, and a decision on small files needs its basis (ValidationError)."""
+        if self.publishes_small is not None and not self.basis:
+            raise ValidationError({"basis": "根拠を入力してください。"})
         if FilePolicy.objects.overlapping(self).exists():
             raise ValidationError({"valid_from": "他の方針と適用期間が重複しています。"})

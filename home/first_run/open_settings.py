@@ -32,10 +32,10 @@ class Setting(NamedTuple):
     def url(self) -> str:
         """A master's form leads back to the list of these."""
         url = reverse(self.page, args=[self.code] if self.code else [])
-        return f"{url}?next={reverse('first_steps')}" if self.page == "create_master" else url
+        return f"{url}?next={reverse('first_steps')}" if self.page in ("create_master", "change_master") else url
 
 
-def _without(model: type[Model], **conditions: str) -> Callable[[], QuerySet]:
+def _without(model: type[Model], **conditions: object) -> Callable[[], QuerySet]:
     return lambda: User.objects.filter(~Exists(model._default_manager.filter(**conditions)))
 
 
@@ -55,7 +55,7 @@ SETTINGS = (
     Setting("事故の公表の基準", "登録するまで、公表の時期は判定しません。", "incidents",
             _without(PublicationPolicy), "publication-policies"),
     Setting("本人の数が少ないファイルの公表", "確認するまで、法が公表を求めるファイルのみ公表します。", "files",
-            _without(FilePolicy), "file-policies"),
+            _without(FilePolicy, publishes_small__isnull=False), "file-policies", "change_master"),
     Setting("業務登録の公表の範囲", "登録するまで、業務登録は公表しません。", "activities",
             _without(PublicPolicy), "public-policies"),
     Setting("審議会の定め", "会議の登録に必要です。", "meetings", _without(Body), "", "create_body"),

@@ -30,6 +30,7 @@ REFERENCE = {
     "view_master": page("マスタの閲覧", Role.ADMIN, Role.OFFICE),
     "create_master": page("マスタの登録画面", Role.ADMIN, Role.OFFICE, only=EDITS),
     "edit_master": page("マスタの編集画面", Role.ADMIN, Role.OFFICE, only=EDITS),
+    "change_master": page("マスタの変更画面", Role.ADMIN, Role.OFFICE, only=EDITS),
     "end_master": page("マスタの終了画面", Role.ADMIN, Role.OFFICE, only=EDITS),
     "edit_reference": Rule("マスタの編集", {Role.ADMIN: ward(), Role.OFFICE: ward(), Role.SYSTEM: ward()}, only=EDITS),
     "edit_organization": Rule("組織・利用者の編集", {Role.ADMIN: ward(), Role.SYSTEM: ward()}, only=EDITS),

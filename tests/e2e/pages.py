@@ -751,6 +751,7 @@ def masters():
         of_a_row = ["view_master", "edit_master", *(["end_master"] if master.is_endable else [])]
         found += [Page(name, "kanri", [code]) for name in ("master_rows", "create_master")]
         found += [Page(name, "kanri", [code, master.model.objects.last().pk]) for name in of_a_row]
+    found += [Page("change_master", "kanri", [code]) for code in ("file-policies", "publication-policies")]
     return found
 
 

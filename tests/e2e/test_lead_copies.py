@@ -21,11 +21,11 @@ def test_the_counters_move_reaches_every_public_entry_in_five_loads(ward):
     page.get_by_role("searchbox").fill("請求の窓口")
     with page.expect_navigation():
         page.keyboard.press("Enter")
-    walk.start("個人情報ファイルの方針")
-    walk.next("新規登録")
-    page.get_by_label("根拠").fill("見本の要綱第1条")
+    walk.start("請求の窓口が移転した")
+    page.get_by_label("変更日").fill(today.isoformat())
+    page.get_by_label("変更の理由").fill("庁舎の移転のため")
     page.get_by_label("開示請求等を受理する組織").fill(NEW)
-    walk.next("登録")
+    walk.next("変更")
 
     expect(page.get_by_role("main")).to_contain_text("件の記載が変更後の内容と異なります。")
     expect(page.get_by_role("region", name="変更の内容")).to_contain_text(NEW)

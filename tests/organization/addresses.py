@@ -142,7 +142,7 @@ def status_for(user, page, address, row, may_on=rules.may_on):
         return 200
     if not rules.may(user, page):
         return 403
-    if page in {"create_master", "edit_master", "end_master"}:
+    if page in {"create_master", "change_master", "edit_master", "end_master"}:
         return 200 if rules.may(user, all_masters()[address.split("/")[2]].action) else 403
     if row is None:
         is_of_register = page in {"import_register", "blank_table"}

@@ -1,0 +1,46 @@
+"""The form of 個人情報ファイルの方針, in which the publication of small files may stay undecided."""
+
+from django import forms
+
+from file_register.models import FilePolicy
+
+_UNDECIDED = "undecided"
+
+
+class _DecisionField(forms.Field):
+    """Was released as a tick box, so a POST without it still means no."""
+
+    choices = [(_UNDECIDED, "未確認"), ("True", "公表する"), ("False", "公表しない")]
+    widget = forms.Select(choices=choices)
+
+    def prepare_value(self, value: object) -> str:
+        if value is None:
+            return _UNDECIDED
+        return str(value)
+
+    def to_python(self, value: object) -> bool | None:
+        if value == _UNDECIDED:
+            return None
+        return forms.BooleanField().to_python(value)
+
+
+class FilePolicyForm(forms.ModelForm):
+    optional_notes = {"basis": "公表の有無を選択したときは必須"}
+
+    publishes_small = _DecisionField(
+        label="1,000人に満たないファイルの公表",
+        required=False,
+        help_text="条例個人情報ファイル簿として公表するかどうかです。未確認の間は、公表しません。",
+    )
+
+    class Meta:
+        model = FilePolicy
+        fields = [
+            "valid_from",
+            "valid_to",
+            "publishes_small",
+            "basis",
+            "request_office",
+            "proposal_office",
+            "anonymised_office",
+        ]

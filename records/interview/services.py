@@ -1,6 +1,6 @@
 """Saves a page of the interview through the editor's service."""
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from copy import copy
 from uuid import UUID, uuid4
 
@@ -83,6 +83,7 @@ def answer_questions(
     before = next((one for one in records if one == record), record)
     following = {} if alone else followers(before, questions, records)
     saved = _save(before, with_kinds_for(before, values, "kinds"), answers, lock, actor)
+    current = list(records)
     for other, shared in following.items():
         if type(other) is type(saved) and not sharing.shares_counterpart(saved, other):
             continue  # this very page has set them apart
@@ -93,10 +94,13 @@ def answer_questions(
         carried = {name: said_on(saved, other, name) for name in names}
         chosen = {one: answers[one] for one in shared if one in answers}
         carried = {name: value for name, value in carried.items() if value is not None}
-        sharing.report_change(other, _save(other, carried, chosen, other.lock, actor), records)
+        changed = _save(other, carried, chosen, other.lock, actor)
+        sharing.report_change(other, changed, records)
+        current[records.index(other)] = changed
     if adds_sheets:
         for kind in chosen_for(saved):
-            _serve_called_sheet(kind, before, saved, alone, actor)
+            if kind not in chosen_for(before) or any(_new_gaps(kind, before, saved, current)):
+                _serve_called_sheet(kind, before, saved, alone, actor)
     return [one.label for one, answer in answers.items() if _leaves_sentence(before, one, answer)]
 
 
@@ -109,10 +113,20 @@ def _serve_called_sheet(
         add_missing_sheet(saved.proposal, kind=kind, token=uuid4(), actor=actor)
         side_effects.report(f"{kind.label}の追加（{REASONS[kind.code]}。回答済みの内容は引き継いでいます）")
     elif not alone:
-        for other in (one for one in records[records.index(saved) :] if kind_of(one) is kind and not one.is_change):
+        for other, values in _new_gaps(kind, before, saved, records):
+            sharing.report_change(other, _save(other, values, {}, other.lock, actor), records)
+
+
+def _new_gaps(
+    kind: RecordKind, before: RecordVersion, saved: RecordVersion, records: Sequence[RecordVersion]
+) -> Iterator[tuple[RecordVersion, dict[str, object]]]:
+    """Yield each later sheet of `kind` with the values that this page's answers can add to it."""
+    for other in records[records.index(saved) + 1 :]:
+        if kind_of(other) is kind and not other.is_change:
             known = _gaps(other, before)
-            if new := {name: value for name, value in _gaps(other, saved).items() if value != known.get(name)}:
-                sharing.report_change(other, _save(other, new, {}, other.lock, actor), records)
+            values = {name: value for name, value in _gaps(other, saved).items() if value != known.get(name)}
+            if values:
+                yield other, values
 
 
 def _gaps(record: RecordVersion, source: RecordVersion) -> dict[str, object]:

@@ -1,6 +1,7 @@
 """The pages of the interview. 回答の確認 is the page of the steps that hand a draft on and approve it."""
 
 from collections.abc import Sequence
+from copy import copy
 from functools import partial
 from typing import cast
 from uuid import UUID, uuid4, uuid5
@@ -105,7 +106,7 @@ def answer_questions(
     """One page. Opened from 回答の確認 (`checking`) it has the sheet's shared questions too, and leads back there."""
     data = request.POST if request.method == "POST" else None
     try:
-        record = rules.find(records_of(kind), request.user, "answer_questions", pk=pk)
+        record = rules.find(kind.model.objects.select_related("proposal"), request.user, "answer_questions", pk=pk)
     except rules.NotPermitted as refusal:
         if data is None:
             raise
@@ -113,6 +114,8 @@ def answer_questions(
         typed = typed_in(PageForm(data, record, find_page(pages_of(record), slug).questions).form)
         return answer_closed(request, record, kind.label, record.proposal, refusal, typed)
     records = record.proposal.records()
+    if record in records:
+        record = copy(records[records.index(record)])  # it was read with its related rows
     page, steps = find_page(pages_of(record), slug), steps_of(records)
     current = next((one for one in steps if (one.record, one.page) == (record, page)), None)
     questions = [one for one in page.questions if applies(one, record, records)]

@@ -54,6 +54,8 @@ class Entry:
 
 # Columns that follow from the write itself; a reader wants the fields of the form.
 UNREAD_FIELDS = {"lock", "text_digest", "token", "undo_log", "coverage"}
+# These repeat other fields as JSON. A row's own page has the step and its reason, and only the auditor reads them.
+_SNAPSHOT_FIELDS = {"published_facts", "waived_updates"}
 
 
 def entries(rows: Iterable[models.Model], subjects: Mapping[models.Model, str] | None = None) -> list[Entry]:
@@ -158,7 +160,7 @@ def _changes_on_page(row: models.Model, before: Any, after: Any, names: "_Names"
     """The end of a setting's period is shown as its form asks for it."""
     old, new = (getattr(state, last_days.STORED, None) for state in (before, after))
     if old == new or isinstance(row, VersionModel):
-        return _changes(before, after, names)
+        return _changes(before, after, names, _SNAPSHOT_FIELDS)
     end = Change(last_days.last_day_label(type(row)), last_days.last_day_text(old), last_days.last_day_text(new))
     return [*_changes(before, after, names, [last_days.STORED]), end]
 

@@ -180,6 +180,9 @@ def test_a_reason_leaves_the_public_page_as_it_is(people, client):
     submit(people[0], "waive_update", incident, audience="public", reason="表記のみのため")
     assert tasks(person(Role.OFFICE), "publication_corrections") == []
     assert public(client, incident) == before
+    history = people[0].get(incident.get_absolute_url(), {"tab": "history"}).text
+    assert "表記のみのため" in history
+    assert "{&#x27;" not in history
 
 
 def test_the_tasks_outlive_the_closing_but_not_that_of_an_earlier_release(people):

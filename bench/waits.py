@@ -23,6 +23,7 @@ from bench.visitors import Visitor
 from disclosures.demo.demo_samples import Sample, write_people, write_samples
 from disclosures.kinds import RequestKind
 from disclosures.models import DisclosureRequest, Document, OutcomeKind, RequestStatus
+from disclosures.models.requests import DISPOSAL_KIND
 from disclosures.redaction.services.originals import attach_original
 from disposal.services.deciding import seal_of
 from disposal.services.drawing_up import draw_up_disposal
@@ -30,6 +31,7 @@ from disposal.services.jobs import start_disposal
 from file_register.kinds import PublicRegister
 from file_register.models import FilePolicy, PersonalFile, PersonalFileVersion, PublicEntry, PublishedState
 from files.blackout import texts
+from history.bulk import save_all_as
 from history.writing import SYSTEM
 from notices import jobs
 from notices.models import UNFINISHED, Job, JobState
@@ -132,12 +134,17 @@ def _add_expired_requests(count: int) -> None:
     samples = [
         Sample(RequestKind.DISCLOSURE, who, True, day, OutcomeKind.ABSENT, day, requests.TEXTS) for who in people
     ]
-    write_samples(samples, NOTE)
+    outcomes = write_samples(samples, NOTE)
+    for outcome in outcomes:
+        outcome.notified_on = day
+    save_all_as(outcomes, SYSTEM, action=rows.ACTION)
 
 
 def _start_disposal(ward: rows.BenchWard) -> Job:
     today = timezone.localdate()
     disposal = draw_up_disposal(on=today, actor=ward.office)
+    if not disposal.items.due().filter(kind=DISPOSAL_KIND).exists():
+        raise RuntimeError("the bench's requests are not on the list")
     head = User.objects.get(assignments__role=Role.HEAD, assignments__department=disposal.department)
     return start_disposal(disposal, seen=seal_of(disposal.items.due()), on=today, actor=head)
 

@@ -20,8 +20,8 @@ from common.descriptors import not_inherited
 
 Row = TypeVar("Row")
 
-TURN = 0.3  # seconds of work between two pauses
-PAUSE = 0.12  # seconds; a waiting SQLite connection tries again every 0.1
+TURN = 0.4  # seconds of work between two pauses
+PAUSE = 0.2  # seconds; a waiting SQLite connection tries again every 0.1, and later on a busy machine
 MOST_PAUSES = 10  # in a row, so that the work also goes on in a busy hour
 _NAME_BYTES = 200
 

@@ -26,7 +26,7 @@ def run_out(disposal: Disposal) -> dict[Key, RunOut]:
     a document was finished. What an earlier list destroyed, or keeps longer, is not among them.
     """
     settled = _settled(disposal)
-    found = {(kind.code, one.document.pk): one for kind in kinds.all_kinds() for one in _of_kind(kind, disposal, Q())}
+    found = {(kind.code, due.document.pk): due for kind in kinds.all_kinds() for due in _of_kind(kind, disposal, Q())}
     return {key: one for key, one in found.items() if key not in settled}
 
 

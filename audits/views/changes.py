@@ -44,11 +44,12 @@ class ChangeListView(ListView):
 
     def get(self, request: HttpRequest, **kwargs: Any) -> HttpResponse:
         is_json = exporting.asks_json(request)
-        makes_file = (is_json or exporting.asked(request)) and not self.refusal and not self.errors
-        if not makes_file:
-            self.left = backlog.before_page()
-        else:
+        makes_file = (is_json or exporting.asked(request)) and not self.refusal
+        if makes_file:
             self.left = backlog.before_file(request)
+        else:
+            self.left = backlog.before_page()
+        if makes_file and not self.errors:
             if (rows := _few(self.listed, searching.MOST_IN_A_FILE)) is not None:
                 export = exporting.of(self.title, searching.COLUMNS, rows, self.today)
                 export = replace(export, conditions=self.get_conditions)
@@ -89,6 +90,8 @@ class ChangeListView(ListView):
         why = searching.not_searched(self.form.cleaned_data, self.left)
         if self.query.conditions:
             why += "暗号化された理由は、列の条件ではなく「検索条件」で検索してください。"
+        if self.left:
+            return {"title": "該当する変更の有無は、まだ確認できません", "why": why}
         return {"title": "該当する変更はありません", "why": why, "url": "?", "action": "条件をすべて解除"}
 
     def get_status(self) -> int:

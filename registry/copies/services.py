@@ -125,8 +125,8 @@ def undoable(update: EntryUpdate) -> tuple[list[Logged], list[Logged]]:
     written = [one for one in update.entries if one["writes"]]
     returning: list[Logged] = []
     staying: list[Logged] = []
-    for one, state in zip(written, logs.states(written), strict=True):
-        (returning if one["state"] == state else staying).append(one)
+    for entry, state in zip(written, logs.states(written), strict=True):
+        (returning if entry["state"] == state else staying).append(entry)
     if update.completed_on and not (returning or update.kept):
         changed = f"{named(one['name'] for one in staying)}は、反映の後に変更されています。" if staying else ""
         raise BuiltUpon(f"元に戻せる登録がありません。{changed}誤りは、各登録の画面で訂正してください。")

@@ -11,6 +11,7 @@ from audits.services.planning import name_auditor, plan_audit
 from audits.services.results import Said, answer_audit, settle_audit
 from audits.services.trail_checks import ask_for_check
 from audits.services.trainings import record_training
+from audits.trail import indexing
 from common import fiscal_year
 from history.verifying import CHANGED
 from records.models import LinkageVersion
@@ -90,6 +91,7 @@ def trainings():
 
 def changes():
     """変更の記録: searched, of one record on two days, and what is unusual."""
+    indexing.catch_up()  # the page itself would only queue so long a trail
     record = LinkageVersion.objects.filter(valid_from__isnull=False).earliest("pk")
     today = timezone.localdate()
     return [

@@ -9,6 +9,7 @@ from django.db import IntegrityError, transaction
 
 from common import fiscal_year
 from common.wareki import format_date
+from history.bulk import create_all_as
 from history.errors import DomainError
 from history.once import once
 from history.writing import Actor
@@ -115,10 +116,13 @@ def _ask_further(survey: Survey, department: Department, due: list[Due], actor: 
 
 def _add_rows(sheet: SurveySheet, found: Iterable[Due], actor: Actor, action: str) -> None:
     last = sheet.rows.order_by("-position").values_list("position", flat=True).first() or 0
+    rows = []
     for position, due in enumerate(found, start=last + 1):
         name, pk = due.key
         row = SurveyRow(survey=sheet.survey, sheet=sheet, position=position, **{f"{name}_id": pk}, **due.texts())
-        row.store_as(actor, action=action)
+        row.clean_fields(exclude=[name])
+        rows.append(row)
+    create_all_as(rows, actor, action=action)
 
 
 @transaction.atomic

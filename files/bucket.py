@@ -15,6 +15,7 @@ from s3transfer.exceptions import RetriesExceededError
 from storages.backends.s3 import S3Storage
 
 from files.errors import StoreAway
+from files.storage import MOST_IN_MEMORY
 
 # Seconds: a page must answer before gunicorn ends it.
 CONFIGURATION = Config(
@@ -31,8 +32,8 @@ class BucketStorage(S3Storage):
     """django-storages' own; a store that does not answer is a refusal in words, so that forms keep what was typed."""
 
     def get_default_settings(self) -> dict[str, Any]:
-        """With short waits."""
-        return {**super().get_default_settings(), "client_config": CONFIGURATION}
+        """Waits are short, and a large content is fetched into a temporary file."""
+        return {**super().get_default_settings(), "client_config": CONFIGURATION, "max_memory_size": MOST_IN_MEMORY}
 
     def _save(self, name: str, content: Any) -> str:
         with _reached():

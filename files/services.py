@@ -2,9 +2,12 @@
 
 import unicodedata
 from collections.abc import Iterable
+from contextlib import ExitStack
 from datetime import datetime, timedelta
+from io import BytesIO
+from typing import IO
 
-from django.core.files.base import ContentFile
+from django.core.files.base import ContentFile, File
 from django.db import transaction
 from django.db.models import Exists, OuterRef, QuerySet
 from django.utils import timezone
@@ -15,7 +18,7 @@ from files.errors import ContentChanged, Discarded
 from files.examining import examine
 from files.kinds import FileType
 from files.models import FileInspection, StoredFile
-from files.storage import digest_of, place_of
+from files.storage import MOST_IN_MEMORY, digest_of, digest_of_file, holds, place_of
 from files.storage import store as storage
 from history.writing import Actor
 from organization import rules
@@ -37,15 +40,19 @@ def store(name: str, content: bytes, *, actor: Actor, purpose: str) -> StoredFil
     return put(name, content, kind=found.type, is_active=found.is_active, actor=actor, purpose=purpose)
 
 
-def put(name: str, content: bytes, *, kind: FileType, is_active: bool, actor: Actor, purpose: str) -> StoredFile:
+def put(
+    name: str, content: bytes | IO[bytes], *, kind: FileType, is_active: bool, actor: Actor, purpose: str
+) -> StoredFile:
     """As `store`, unexamined: for what was examined, and for what the application made itself."""
-    digest = digest_of(content)
+    file = ContentFile(content) if isinstance(content, bytes) else File(content)
+    digest = digest_of_file(file)
+    size = file.tell()
     # Written before the row is there: a content without a row does no harm, a row without its content would.
-    storage().save(place_of(digest), ContentFile(content))
+    storage().save(place_of(digest), file)
     stored = StoredFile(
         name=name,
         digest=digest,
-        size=len(content),
+        size=size,
         type=kind,
         is_active=is_active,
         purpose=purpose,
@@ -72,16 +79,36 @@ def content_of(stored: StoredFile) -> bytes:
 
 def raw_content(stored: StoredFile) -> bytes:
     """As it lies in the store. Raises Discarded, and ContentChanged when the store holds something else."""
-    if stored.discarded_at is not None:
-        raise Discarded(stored.name)
-    try:
-        with storage().open(place_of(stored.digest)) as file:
-            content = file.read()
-    except FileNotFoundError:
-        raise ContentChanged(stored.name) from None
+    with _open_unchecked(stored) as file:
+        content = file.read()
     if digest_of(content) != stored.digest:
         raise ContentChanged(stored.name)
     return content
+
+
+def open_content(stored: StoredFile) -> IO[bytes]:
+    """Return `content_of` as a file, which the caller closes. Its digest is checked before a byte is handed out.
+
+    An encrypted content is authenticated as a whole, and so is read into memory.
+    """
+    if stored.size <= MOST_IN_MEMORY or purposes.opener(stored.purpose):
+        return BytesIO(content_of(stored))
+    with ExitStack() as on_failure:
+        file = on_failure.enter_context(_open_unchecked(stored))
+        if not holds(file, stored.digest):
+            raise ContentChanged(stored.name)
+        file.seek(0)
+        on_failure.pop_all()
+    return file
+
+
+def _open_unchecked(stored: StoredFile) -> File:
+    if stored.discarded_at is not None:
+        raise Discarded(stored.name)
+    try:
+        return storage().open(place_of(stored.digest))
+    except FileNotFoundError:
+        raise ContentChanged(stored.name) from None
 
 
 def discard_old_files(*, actor: Actor, at: datetime, strict: bool = False) -> int:

@@ -14,6 +14,7 @@ from django.core.files.storage import FileSystemStorage, Storage, storages
 
 from common import scratch
 
+MOST_IN_MEMORY = 1024 * 1024  # bytes; a larger content is passed on piece by piece
 _LONGEST_WRITE = timedelta(minutes=10)
 
 
@@ -55,10 +56,14 @@ def digest_of(content: bytes) -> str:
 
 def holds(file: File, digest: str) -> bool:
     """Whether the content of `file` is that of `digest`; read piece by piece, for some have hundreds of megabytes."""
+    return digest_of_file(file) == digest
+
+
+def digest_of_file(file: File) -> str:
     found = hashlib.sha256()
     for piece in file.chunks():
         found.update(piece)
-    return found.hexdigest() == digest
+    return found.hexdigest()
 
 
 def place_of(digest: str) -> str:

@@ -1,7 +1,5 @@
 """保管したファイルのページ."""
 
-from io import BytesIO
-
 from django.http import FileResponse, Http404, HttpRequest
 from django.shortcuts import get_object_or_404
 from django.views.decorators.cache import cache_control
@@ -28,7 +26,7 @@ def download_file(request: HttpRequest, pk: int) -> FileResponse:
     harmless = kind in SHOWN and not stored.is_active and purposes.get(stored.purpose).shown
     shown = harmless and request.GET.get("download") != "1"
     response = FileResponse(
-        BytesIO(services.content_of(stored)),
+        services.open_content(stored),
         as_attachment=not shown,
         filename=stored.name,
         content_type=MEDIA_TYPES[kind],

@@ -4,15 +4,15 @@ from pathlib import Path
 from typing import Any
 
 from django.db.models import QuerySet
-from django.http import Http404, HttpRequest, HttpResponse
+from django.http import FileResponse, Http404, HttpRequest, HttpResponse
 from django.urls import reverse
 
 from assessments.models import Assessment, AssessmentSheet
 from files.gate.models import Clearance
 from files.gate.queries import HELD, clearance_of
-from files.gate.services import outgoing_content
+from files.gate.services import outgoing_file
 from files.kinds import MEDIA_TYPES, FileType
-from files.services import content_of
+from files.services import open_content
 from public.fields import ASSESSMENT_FIELDS
 from public.framing import for_everybody, show, today
 from public.setting import Setting
@@ -56,12 +56,17 @@ def page(request: HttpRequest) -> HttpResponse:
 
 
 @for_everybody
-def file(request: HttpRequest, pk: int, suffix: str) -> HttpResponse:
+def file(request: HttpRequest, pk: int, suffix: str) -> FileResponse:
     """A 評価書, under a name of its own: that of the upload is not public."""
     sheet = _sheets(Assessment.objects.on_site(today().today)).filter(pk=pk, file__type=suffix).first()
     if sheet is None or sheet.pk not in sheet.assessment.shown["sheets"] or sheet.clearance == HELD:
         raise Http404
     # A public request examines nothing. What an earlier release put up is inspected by files.gate.exposures.
-    content = outgoing_content(sheet.file) if sheet.clearance else content_of(sheet.file)
-    headers = {"Content-Disposition": f'attachment; filename="assessment-{Path(request.path).name}"'}
-    return HttpResponse(content, content_type=MEDIA_TYPES[FileType(suffix)], headers=headers)
+    stored = outgoing_file(sheet.file) if sheet.clearance else sheet.file
+    return FileResponse(
+        open_content(stored),
+        as_attachment=True,
+        filename=f"assessment-{Path(request.path).name}",
+        content_type=MEDIA_TYPES[FileType(suffix)],
+        headers={"ETag": f'"{stored.digest}"'},
+    )

@@ -7,7 +7,7 @@ from typing import Any
 
 from django.contrib.auth.decorators import login_not_required
 from django.db.models import QuerySet
-from django.http import HttpRequest, HttpResponse, JsonResponse
+from django.http import HttpRequest, HttpResponse, HttpResponseBase, JsonResponse
 from django.shortcuts import render
 from django.urls import reverse
 from django.utils import timezone
@@ -20,7 +20,7 @@ from public import setting
 from public.registers import open_today
 from public.setting import Setting
 
-View = Callable[..., HttpResponse]
+View = Callable[..., HttpResponseBase]
 EXPORTED: ContextVar[Setting | None] = ContextVar("exported_setting", default=None)
 
 

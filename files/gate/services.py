@@ -147,9 +147,14 @@ def outgoing_content(stored: StoredFile, known_clean: Collection[int] = ()) -> b
     """
     if stored.pk in known_clean:
         return files.content_of(stored)
+    return files.content_of(outgoing_file(stored))
+
+
+def outgoing_file(stored: StoredFile) -> StoredFile:
+    """Return the file that holds `outgoing_content`, and raise as that does."""
     inspection = inspect_file(stored)
     if not inspection.has_findings or inspection.clearance == Clearance.AS_IS:
-        return files.content_of(stored)
+        return stored
     if inspection.copy is None:
         raise FileHeld(FlaggedFile(stored, inspection))
-    return files.content_of(inspection.copy)
+    return inspection.copy

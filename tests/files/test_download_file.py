@@ -1,5 +1,8 @@
 """ファイルを開く: to whom the purpose says, shown where it is harmless, handed over where it is not."""
 
+import tracemalloc
+from hashlib import sha256
+
 import pikepdf
 import pytest
 from django.test import Client
@@ -7,7 +10,8 @@ from django.urls import reverse
 from django.utils import timezone
 
 from files import services
-from files.kinds import FileType
+from files.kinds import MEGABYTE, FileType
+from files.storage import place_of, store
 from history.writing import SYSTEM
 from organization.models import Role
 from tests.files.conftest import SAMPLES, pdf
@@ -85,3 +89,29 @@ def test_a_discarded_file_says_so(purpose, reader):
     answer = opened(reader, kept)
     assert answer.status_code == 409
     assert "廃棄されています" in answer.content.decode()
+
+
+def test_a_large_file_is_stored_and_sent_in_pieces_and_refused_once_it_is_damaged(purpose, reader, tmp_path):
+    size = 40 * MEGABYTE
+    small = stored(purpose, FileType.PDF, reader)
+    opened(reader, small)  # the first request imports the views
+    received = sha256()
+    tracemalloc.start()
+    try:
+        with (tmp_path / "large").open("w+b") as file:
+            file.truncate(size)
+            large = services.put(
+                "大.zip", file, kind=FileType.ZIP, is_active=False, actor=SYSTEM, purpose=small.purpose
+            )
+        response = opened(reader, large)
+        for piece in response.streaming_content:
+            received.update(piece)
+        assert tracemalloc.get_traced_memory()[1] < size / 4
+    finally:
+        tracemalloc.stop()
+    assert received.hexdigest() == sha256(bytes(size)).hexdigest()
+    assert int(response.headers["Content-Length"]) == large.size == size
+    with store().open(place_of(large.digest), "r+b") as file:
+        file.seek(size - 1)
+        file.write(b"x")
+    assert opened(reader, large).status_code == 409

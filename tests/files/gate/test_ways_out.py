@@ -97,7 +97,7 @@ def on_the_public_pages(meeting, office):
         show_assessment(row, is_shown=True, actor=office)
     gate.clear_file(gate.inspect_file(sheet.file), clearance=Clearance.COPY, actor=office)
     show_assessment(row, is_shown=True, actor=office)
-    yield download(sheet).content
+    yield download(sheet).getvalue()
     with ZipFile(BytesIO(site.build().content)) as archive:
         (name,) = [name for name in archive.namelist() if name.endswith(f"assessments/{sheet.pk}.pdf")]
         yield archive.read(name)
@@ -207,7 +207,7 @@ def test_a_hidden_sheet_is_named_before_publication_and_passes_on_record(office)
     recorded = FileInspection.history.latest("history_id")
     assert (recorded.actor_name, recorded.grounds) == (office.name, "選択肢の一覧")
     client.post(show, {"is_shown": "on"})
-    assert (download(sheet).content, tasks(office, "public_assessments")) == (content, [])
+    assert (download(sheet).getvalue(), tasks(office, "public_assessments")) == (content, [])
 
     client.post(clear, {"clearance": "hold"})
     assert (download(sheet).status_code, len(tasks(office, "public_assessments"))) == (404, 1)

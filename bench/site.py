@@ -7,13 +7,16 @@ from statistics import median
 from django.test import override_settings
 from django.utils import timezone
 
+from bench import resident_memory
 from bench.prints import BARE_PRINTS, bare_print
-from bench.timing import MEGABYTES, Line, line, milliseconds, peak_megabytes
+from bench.timing import MEGABYTES, Line, line, milliseconds
 from history.writing import SYSTEM
 from public import activities, papers, setting
 from public.site import services
 
-FIRST_TO_BARE, SECOND_TO_FIRST, MEMORY_TO_ZIP = 1.5, 0.4, 3.0
+FIRST_TO_BARE = 1.5
+SECOND_TO_FIRST = 0.4
+MOST_MEGABYTES = 1000
 
 
 def site_lines(*, is_whole: bool = True) -> Iterator[Line]:
@@ -26,13 +29,16 @@ def site_lines(*, is_whole: bool = True) -> Iterator[Line]:
     if known.policy and not is_whole:
         known.policy.store_as(SYSTEM, action="load_demo", activity_fields=[])
     with tempfile.TemporaryDirectory(prefix="bench-") as folder, override_settings(VAR_DIR=folder):
-        first = milliseconds(services.build)
+        with resident_memory.sampled() as megabytes:
+            first = milliseconds(_export)
         yield line("公表サイトの出力：初回／同じ枚数の素のWeasyPrint", [first], [one * sheets], target=FIRST_TO_BARE)
         changed.purpose += "（変更）"
         changed.save_as(SYSTEM, action="load_demo")
-        yield line(
-            "公表サイトの出力：1件の変更後／初回", [milliseconds(services.build)], [first], target=SECOND_TO_FIRST
-        )
-        sizes: list[float] = []
-        peak = peak_megabytes(lambda: sizes.append(len(services.build().content) / 1_000_000))
-        yield line("公表サイトの出力：メモリーの最大／ZIPの大きさ", [peak], sizes, target=MEMORY_TO_ZIP, unit=MEGABYTES)
+        yield line("公表サイトの出力：1件の変更後／初回", [milliseconds(_export)], [first], target=SECOND_TO_FIRST)
+        name = "公表サイトの出力：全プロセスのメモリーの最大／1GB"
+        yield line(name, [max(megabytes)], [MOST_MEGABYTES], target=1.0, unit=MEGABYTES)
+
+
+def _export() -> None:
+    with tempfile.TemporaryFile() as file:
+        services.store_export(services.write_zip(file), actor=SYSTEM)

@@ -1,7 +1,9 @@
 """Entries of a ZIP that other users can read once it is unpacked. `ZipFile.writestr` alone gives them mode 0600."""
 
+import shutil
 import stat
 from pathlib import PurePosixPath
+from typing import IO
 from zipfile import ZipFile, ZipInfo
 
 from django.utils import timezone
@@ -10,6 +12,14 @@ from django.utils import timezone
 def add_file(archive: ZipFile, name: str, content: bytes | str) -> None:
     """Add a file with mode 0644."""
     archive.writestr(_entry(name, stat.S_IFREG | 0o644), content, archive.compression)
+
+
+def copy_file(archive: ZipFile, name: str, source: IO[bytes]) -> None:
+    """Do as `add_file`, without holding the content in memory."""
+    entry = _entry(name, stat.S_IFREG | 0o644)
+    entry.compress_type = archive.compression
+    with archive.open(entry, "w") as target:
+        shutil.copyfileobj(source, target)
 
 
 def add_folders(archive: ZipFile, name: str) -> None:

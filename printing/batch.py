@@ -22,6 +22,7 @@ from printing.press import PROCESSES, Order, Press
 
 if TYPE_CHECKING:
     import pikepdf
+    from weasyprint.document import Document
 
 logger = logging.getLogger(__name__)
 
@@ -58,6 +59,15 @@ class Listed:
 
     entry: Entry
     page: int
+
+
+@dataclass(frozen=True)
+class Heading:
+    """What stands above the contents; `Volume` explains the fields."""
+
+    title: str
+    headings: tuple[str, str]
+    remarks: Sequence[str]
 
 
 class Volume:
@@ -136,20 +146,13 @@ class Volume:
                 gatherer.append(part)
             front = len(joined.pages) - self._pages
             stamp(joined.pages[front:], [{"number": str(number)} for number in range(1, self._pages + 1)])
-            _link(joined, front, self.listed)
+            for link, line in contents_links(joined.pages[:front], self.listed):
+                link.Dest = pikepdf.Array([joined.pages[front + line.page - 1].obj, pikepdf.Name.Fit])
             self._describe(joined, front)
             return gatherer.write(self.title)
 
     def _contents(self) -> bytes:
-        context = {
-            "title": self.title,
-            "remarks": self.remarks,
-            "headings": self.headings,
-            "lines": [(f"{LINK}{index}", line) for index, line in enumerate(self.listed)],
-        }
-        fragment = glyphs.substitute(render_to_string("printing/_contents.html", context))
-        css = CONTENTS_NUMBERED + (pdf.static_root() / "css/contents.css").read_text()
-        return pdf.written(pdf.lay_out([fragment], title=self.title, more_css=css).document)
+        return pdf.written(lay_out_contents(Heading(self.title, self.headings, self.remarks), self.listed))
 
     def _describe(self, joined: pikepdf.Pdf, front: int) -> None:
         """Outline and page labels: what joining leaves out."""
@@ -159,11 +162,27 @@ class Volume:
             outline.root.append(pikepdf.OutlineItem("目次", 0))
             for line in self.listed:
                 outline.root.append(pikepdf.OutlineItem(line.entry.bookmark, front + line.page - 1))
-        labels = [
-            0, pikepdf.Dictionary(S=pikepdf.Name.D, P="目次-"),
-            front, pikepdf.Dictionary(S=pikepdf.Name.D),
-        ]  # fmt: skip
-        joined.Root.PageLabels = pikepdf.Dictionary(Nums=pikepdf.Array(labels))
+        joined.Root.PageLabels = page_labels(front)
+
+
+def lay_out_contents(
+    heading: Heading, lines: Sequence[Listed], *, first_line: int = 0, first_page: int = 1
+) -> Document:
+    """Lay out the contents, or the part of them that begins with `first_line`."""
+    linked = [(f"{LINK}{index}", line) for index, line in enumerate(lines, first_line)]
+    context = vars(heading) | {"lines": linked, "is_continued": first_line > 0}
+    fragment = glyphs.substitute(render_to_string("printing/_contents.html", context))
+    css = CONTENTS_NUMBERED + (pdf.static_root() / "css/contents.css").read_text()
+    css += f"@page :first {{ counter-reset: page {first_page} }}"
+    return pdf.lay_out([fragment], title=heading.title, more_css=css).document
+
+
+def page_labels(front: int) -> pikepdf.Dictionary:
+    """Return what a viewer calls the pages of a volume whose contents take `front` pages."""
+    import pikepdf
+
+    labels = [0, pikepdf.Dictionary(S=pikepdf.Name.D, P="目次-"), front, pikepdf.Dictionary(S=pikepdf.Name.D)]
+    return pikepdf.Dictionary(Nums=pikepdf.Array(labels))
 
 
 def chunks(items: Sequence[Item], size: int = CHUNK) -> Iterator[Sequence[Item]]:
@@ -182,16 +201,15 @@ def _result(order: Order) -> bytes | None:
         return None
 
 
-def _link(joined: pikepdf.Pdf, front: int, listed: Sequence[Listed]) -> None:
-    """Lead each line of the contents, on the first `front` pages, to the page its sheet begins on."""
+def contents_links(pages: Iterable[pikepdf.Page], listed: Sequence[Listed]) -> Iterator[tuple[pikepdf.Object, Listed]]:
+    """Yield each link of the contents with its line. The caller gives it its destination."""
     import pikepdf
 
-    for page in joined.pages[:front]:
+    for page in pages:
         for link in page.obj.get("/Annots", pikepdf.Array()):
             address = str(link.get("/A", pikepdf.Dictionary()).get("/URI", ""))
             if address.startswith(LINK):
                 line = listed[int(address.removeprefix(LINK))]
-                target = joined.pages[front + line.page - 1]
                 link["/Contents"] = line.entry.bookmark  # what a screen reader says
                 del link["/A"]
-                link["/Dest"] = pikepdf.Array([target.obj, pikepdf.Name.Fit])
+                yield link, line

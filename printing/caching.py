@@ -13,7 +13,7 @@ from functools import cache
 from hashlib import sha256
 from importlib.metadata import version
 from pathlib import Path
-from typing import Any, cast
+from typing import IO, Any, cast
 
 from django.conf import settings
 from django.core.cache import caches
@@ -60,6 +60,21 @@ def once(texts: Iterable[str], made: Callable[[], bytes]) -> bytes:
     # In a folder a PDF keeps the day of its first print, or each day would print everything again.
     mark = (about.author, about.numbers_pages) if _folder.get() else about
     return _kept(key_of([repr(mark), *texts]), made)
+
+
+def once_as_file(texts: Iterable[str], write: Callable[[IO[bytes]], None]) -> IO[bytes]:
+    """Do as `once` for a PDF that is too large for memory, inside `in_folder`. The caller closes the file."""
+    folder = _folder.get()
+    if folder is None:
+        raise LookupError("no folder for prints")
+    key = key_of([imprint.current().author, *texts])
+    folder.used.add(key)
+    with suppress(FileNotFoundError):
+        return (folder.path / key).open("rb")
+    with scratch.whole_file(folder.path / key) as file:
+        write(file)
+    folder.printed.add(key)
+    return (folder.path / key).open("rb")
 
 
 def key_of(texts: Iterable[str]) -> str:

@@ -41,20 +41,13 @@ class Gatherer:
 
     def write(self, title: str) -> bytes:
         """The PDF with title, author, day and language. Equal parts give equal bytes."""
-        pdf, about = self._pdf, imprint.current()
+        pdf = self._pdf
         if self._owners:
             numbers = [item for pair in enumerate(self._owners) for item in pair]
             self._root.K = [self._document]
             self._root.ParentTree = pdf.make_indirect(pikepdf.Dictionary(Nums=numbers))
             pdf.Root.StructTreeRoot, pdf.Root.MarkInfo = self._root, pikepdf.Dictionary(Marked=True)
-        packet = claims.metadata(self._claims, title=title, author=about.author, created=about.created)
-        pdf.Root.Metadata = pdf.make_stream(packet, Type=pikepdf.Name.Metadata, Subtype=pikepdf.Name.XML)
-        pdf.Root.Lang = pikepdf.String("ja")
-        pdf.Root.ViewerPreferences = pikepdf.Dictionary(DisplayDocTitle=True)
-        pdf.Root.PageMode = pikepdf.Name.UseOutlines
-        pdf.docinfo["/Title"], pdf.docinfo["/Author"] = title, about.author
-        pdf.docinfo["/Creator"] = imprint.PROGRAM
-        pdf.docinfo["/CreationDate"] = f"D:{about.day:%Y%m%d}000000+09'00'"
+        describe(pdf, title, self._claims)
         out = BytesIO()
         pdf.save(
             out,
@@ -71,14 +64,32 @@ class Gatherer:
         part = tree.K[0]
         part.S, part.P = pikepdf.Name.Part, self._document
         self._document.K.append(part)
-        before = len(self._owners)
+        shift_owners(pages, len(self._owners))
         self._owners += list(tree.ParentTree.Nums)[1::2]  # numbered from 0 without a gap
-        for page in pages:
-            page.StructParents = int(page.StructParents) + before
-            for link in page.get("/Annots", pikepdf.Array()):
-                link.StructParent = int(link.StructParent) + before
         if "/OutputIntents" in source.Root and "/OutputIntents" not in self._pdf.Root:
             self._pdf.Root.OutputIntents = self._pdf.copy_foreign(source.make_indirect(source.Root.OutputIntents))
+
+
+def describe(pdf: pikepdf.Pdf, title: str, claimed: Claims) -> None:
+    """Give a joined PDF its title, author, day and language."""
+    about = imprint.current()
+    packet = claims.metadata(claimed, title=title, author=about.author, created=about.created)
+    pdf.Root.Metadata = pdf.make_stream(packet, Type=pikepdf.Name.Metadata, Subtype=pikepdf.Name.XML)
+    pdf.Root.Lang = pikepdf.String("ja")
+    pdf.Root.ViewerPreferences = pikepdf.Dictionary(DisplayDocTitle=True)
+    pdf.Root.PageMode = pikepdf.Name.UseOutlines
+    pdf.docinfo["/Title"] = title
+    pdf.docinfo["/Author"] = about.author
+    pdf.docinfo["/Creator"] = imprint.PROGRAM
+    pdf.docinfo["/CreationDate"] = f"D:{about.day:%Y%m%d}000000+09'00'"
+
+
+def shift_owners(pages: list[pikepdf.Dictionary], before: int) -> None:
+    """Raise the numbers by which pages and their links find their tags, since `before` others now precede them."""
+    for page in pages:
+        page.StructParents = int(page.StructParents) + before
+        for link in page.get("/Annots", pikepdf.Array()):
+            link.StructParent = int(link.StructParent) + before
 
 
 def _untag(page: pikepdf.Object) -> None:

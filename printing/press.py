@@ -57,8 +57,10 @@ class Order:
 class Press:
     """印刷機, for the length of a `with` block; its children are there from the first document that nobody has kept."""
 
-    def __init__(self) -> None:
-        self._children, self._given = _children(PROCESSES), 0
+    def __init__(self, processes: int | None = None) -> None:
+        self._processes = processes or PROCESSES
+        self._children = _children(self._processes)
+        self._given = 0
 
     def __enter__(self) -> Self:
         return self
@@ -78,7 +80,7 @@ class Press:
 
     def _begun(self, document: _Document) -> Future[pdf.Printed]:
         # Not `max_tasks_per_child`: with it a pool may wait for ever (python/cpython#115634, up to Python 3.14).
-        if self._given == PROCESSES * LIFE:
+        if self._given == self._processes * LIFE:
             self._renew()
         self._given += 1
         try:
@@ -90,7 +92,8 @@ class Press:
     def _renew(self) -> None:
         """Other children; the old ones finish what they have."""
         self._children.shutdown(wait=False)
-        self._children, self._given = _children(PROCESSES), 0
+        self._children = _children(self._processes)
+        self._given = 0
 
 
 def _children(count: int) -> ProcessPoolExecutor:

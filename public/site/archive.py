@@ -7,18 +7,20 @@ from collections.abc import Callable, Collection
 from dataclasses import replace
 from functools import partial
 from html import unescape
+from io import BytesIO
 from pathlib import Path
+from typing import IO, cast
 from urllib.parse import urlsplit
 from zipfile import ZipFile
 
 from django.contrib.staticfiles import finders
 from django.contrib.staticfiles.storage import staticfiles_storage
-from django.http import Http404, HttpRequest, QueryDict
+from django.http import FileResponse, Http404, HttpRequest, QueryDict
 from django.urls import resolve
 
+from common import progress
 from common.tables.writing import xlsx_bytes
-from common.zip_entries import add_file, add_folders
-from printing.press import Press
+from common.zip_entries import add_folders, copy_file
 from public import open_data
 from public.framing import EXPORTED
 from public.registers import open_today
@@ -67,7 +69,8 @@ class Archive:
         self._expected = _FILES_A_PAGE * len(urls)
         token = EXPORTED.set(self._setting)
         try:
-            self._write_registers()
+            with progress.listening(lambda done, total: self._report_progress()):
+                self._write_registers()
             for url in (ROOT, *urls):
                 self._follow(url)
             while self._waiting:
@@ -78,20 +81,19 @@ class Archive:
 
     def _write_registers(self) -> None:
         """First, so that the sheets are printed side by side and not one by one by their view."""
-        with Press() as press:
-            for register in open_today(self._setting):
-                name = f"attachments/{register.code}"
-                for url, content in volumes.prints(register, self._setting, press):
-                    self._add(file_name(url) if url else f"{name}.pdf", content)
-                table = open_data.as_table(register, self._setting, partial(self._absolute, name))
-                self._add(f"{name}.xlsx", xlsx_bytes(*table, title=str(register.label)))
+        for register in open_today(self._setting):
+            name = f"attachments/{register.code}"
+            for url, file in volumes.prints(register, self._setting):
+                self._add(file_name(url) if url else f"{name}.pdf", file)
+            table = open_data.as_table(register, self._setting, partial(self._absolute, name))
+            self._add(f"{name}.xlsx", BytesIO(xlsx_bytes(*table, title=str(register.label))))
 
     def _write_page(self, url: str) -> None:
         name = file_name(url)
         if name in self._target.NameToInfo:
             return
         if url.startswith(ASSETS):
-            self._add(name, _asset(url.removeprefix(ASSETS)))
+            self._add(name, BytesIO(_asset(url.removeprefix(ASSETS))))
             return
         request = _Request(url, partial(self._absolute, name))
         view, args, kwargs = resolve(request.path)
@@ -99,10 +101,15 @@ class Archive:
             response = view(request, *args, **kwargs)
         except Http404:  # withdrawn without a page that says so
             return
+        if isinstance(response, FileResponse):
+            # Closing the response itself would end a request, and with it the connection to the database.
+            with cast("IO[bytes]", response.file_to_stream) as file:
+                self._add(name, file)
+            return
         if name.endswith(".html"):
             text = _LINK.sub(lambda link: f'{link[1]}="{self._relative(name, unescape(link[2]))}"', response.text)
             response.content = text
-        self._add(name, response.content)
+        self._add(name, BytesIO(response.content))
 
     def _follow(self, url: str) -> str:
         name = file_name(url)
@@ -119,10 +126,13 @@ class Archive:
         address = self._setting.public_url
         return address + self._follow(url) if address else self._relative(here, url)
 
-    def _add(self, name: str, content: bytes) -> None:
+    def _add(self, name: str, file: IO[bytes]) -> None:
         add_folders(self._target, name)
-        add_file(self._target, name, content)
+        copy_file(self._target, name, file)
         self._written += 1
+        self._report_progress()
+
+    def _report_progress(self) -> None:
         self._report(self._written, max(self._written, self._expected))
 
 

@@ -4,7 +4,8 @@ from collections.abc import Callable
 from datetime import date
 from io import BytesIO
 from pathlib import Path
-from typing import NamedTuple
+from tempfile import TemporaryFile
+from typing import IO, NamedTuple
 from zipfile import ZIP_DEFLATED, ZipFile
 
 from django.conf import settings
@@ -42,6 +43,14 @@ class Built(NamedTuple):
     """A ZIP, what it holds, and how many PDFs or parts of them had to be printed for it."""
 
     content: bytes
+    pages: dict[str, catalog.Listed]
+    printed: int
+
+
+class Written(NamedTuple):
+    """As `Built`, with the ZIP in an open file."""
+
+    file: IO[bytes]
     pages: dict[str, catalog.Listed]
     printed: int
 
@@ -108,39 +117,50 @@ def _work(job: Job, progress: Progress) -> None:
         progress.step(done, total)
         jobs.go_on(job)
 
-    built = build(report)
-    with jobs.completing(job, progress):
-        store_export(built, actor=job.owner)
-        job.message = "ZIPを作成しました。「結果を開く」からダウンロードして掲載し、掲載を記録してください。"
-        job.result_url = reverse("site_status")
+    with TemporaryFile(dir=settings.VAR_DIR) as file:  # the system's temporary folder may lie in memory
+        written = write_zip(file, report)
+        with jobs.completing(job, progress):
+            store_export(written, actor=job.owner)
+            job.message = "ZIPを作成しました。「結果を開く」からダウンロードして掲載し、掲載を記録してください。"
+            job.result_url = reverse("site_status")
 
 
 def build(report: Callable[[int, int], None] = lambda done, total: None) -> Built:
-    """The public pages of one moment: what was published or withdrawn meanwhile makes it begin again."""
+    """Do as `write_zip` in memory, which suits a small site."""
+    content = BytesIO()
+    written = write_zip(content, report)
+    return Built(content.getvalue(), written.pages, written.printed)
+
+
+def write_zip(file: IO[bytes], report: Callable[[int, int], None] = lambda done, total: None) -> Written:
+    """Write the public pages of one moment: what was published or withdrawn meanwhile makes it begin again."""
     for stored in files_on_site(timezone.localdate()):  # an earlier release has put them up unexamined
         inspect_file(stored, seconds=WORKER_SECONDS)
     # The pages of earlier copies stay, where they say that their entry was removed.
-    former = {url for pages in changes.uploads().values_list("pages", flat=True).iterator() for url in pages}
+    former = {url for pages in changes.uploads().values_list("pages", flat=True).iterator(1) for url in pages}
     with caching.in_folder(Path(settings.VAR_DIR) / "site-prints") as prints:
         for _ in range(_TRIES):
             known = setting.read(timezone.localdate())
-            pages, content = catalog.listing(known), BytesIO()
-            with ZipFile(content, "w", ZIP_DEFLATED) as target:
+            pages = catalog.listing(known)
+            file.seek(0)
+            file.truncate()
+            with ZipFile(file, "w", ZIP_DEFLATED) as target:
                 Archive(target, known, report).write([*pages, *sorted(former - pages.keys())])
             if catalog.listing(setting.read(timezone.localdate())) == pages:
-                return Built(content.getvalue(), pages, len(prints.printed))
+                return Written(file, pages, len(prints.printed))
     raise DomainError("作成中に、公表する内容が繰り返し変更されました。しばらくしてから、再度作成してください。")
 
 
 @transaction.atomic
-def store_export(built: Built, *, actor: Actor) -> SiteExport:
+def store_export(built: Built | Written, *, actor: Actor) -> SiteExport:
     """Earlier ZIPs are discarded, so that nobody puts up what has been withdrawn since."""
     rules.require_action(actor, "export_site")
     now = timezone.now()
     earlier = StoredFile.objects.filter(purpose=PURPOSE, discarded_at=None)
     files.discard(earlier, action="export_site", actor=actor, at=now)
     name = f"public-site-{timezone.localtime(now):%Y%m%d-%H%M}.zip"
-    stored = files.put(name, built.content, kind=FileType.ZIP, is_active=False, actor=actor, purpose=PURPOSE)
+    content = built.file if isinstance(built, Written) else built.content
+    stored = files.put(name, content, kind=FileType.ZIP, is_active=False, actor=actor, purpose=PURPOSE)
     return SiteExport(exported_at=now, file=stored, pages=built.pages).store_as(actor, action="export_site")
 
 

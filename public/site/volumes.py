@@ -1,58 +1,83 @@
-"""The PDFs of a register: each entry's sheet, and all of them as one volume with contents."""
+"""The PDFs of a register: each entry's sheet, and the same pages bound as one volume with contents."""
 
+import logging
 from collections.abc import Iterator, Sequence
-from zlib import crc32
+from functools import partial
+from hashlib import sha256
+from io import BytesIO
+from pathlib import Path
+from typing import IO
 
 from django.template.loader import render_to_string
 from django.urls import reverse
 
+from common import scratch
 from common.wareki import format_date
 from history.errors import DomainError
 from printing import batch, caching, glyphs, pdf
-from printing.press import Press
+from printing.press import LIFE, PROCESSES, Order, Press
 from public import papers
 from public.entries import Entry
 from public.registers import Register
 from public.setting import Setting
 
+logger = logging.getLogger(__name__)
 
-def prints(register: Register, setting: Setting, press: Press) -> Iterator[tuple[str, bytes]]:
-    """Each sheet with its URL; last, without one, the volume."""
-    rows, bound = list(register.rows(setting, setting.today)), []
-    for part in batch.chunks(list(zip(rows, register.entries(rows, setting), strict=True))):
-        orders = {}
-        for row, entry in part:
+_PROCESSES = min(PROCESSES, 3)  # each holds about 130 MB
+
+
+def prints(register: Register, setting: Setting) -> Iterator[tuple[str, IO[bytes]]]:
+    """Yield each sheet with its URL, and last the volume without one."""
+    with scratch.folder(is_large=True) as folder:
+        sheets = []
+        for entry, content in _sheets(register, setting):
+            path = folder / sha256(content).hexdigest()
+            path.write_bytes(content)
+            sheets.append((batch.Entry(entry.values.get("number", ""), entry.ref.title, entry.section, ""), path))
             if register.kind in papers.PRINTED:
-                paper = papers.paper(row, setting)
-                orders[reverse("public_entry_pdf", args=[entry.ref.kind, entry.ref.key])] = press.order(paper.document)
-                fragment = paper.fragment
+                yield reverse("public_entry_pdf", args=[entry.ref.kind, entry.ref.key]), BytesIO(content)
+        with _volume(f"{setting.ward} {register.label}", sheets, setting) as volume:
+            yield "", volume
+
+
+def _sheets(register: Register, setting: Setting) -> Iterator[tuple[Entry, bytes]]:
+    listed = register.rows(setting, setting.today)
+    title = str(register.label)
+    for keys in batch.chunks(list(listed.values_list("pk", flat=True)), _PROCESSES * LIFE):
+        rows = list(listed.filter(pk__in=keys))
+        entries = register.entries(rows, setting)
+        # A press that renewed its processes by itself would hold the old and the new ones at once.
+        with Press(_PROCESSES) as press:
+            if register.kind in papers.PRINTED:
+                orders = [press.order(papers.paper(row, setting).document) for row in rows]
             else:
-                fragment = _plain_sheet(str(register.label), entry)
-            bound.append(batch.Entry(entry.values.get("number", ""), entry.ref.title, entry.section, fragment))
-        yield from ((url, order.result()) for url, order in orders.items())
-    yield "", _volume(f"{setting.ward} {register.label}", bound, setting, press)
+                orders = [press.render([_plain_sheet(title, entry)], title=title) for entry in entries]
+            for entry, order in zip(entries, orders, strict=True):
+                yield entry, _result(order, entry)
+
+
+def _result(order: Order, entry: Entry) -> bytes:
+    try:
+        return order.result()
+    except OSError:
+        raise  # the machine's fault, and not the sheet's
+    except Exception as fault:
+        logger.exception("a public sheet could not be laid out")
+        raise DomainError(
+            f"「{entry.ref.title}」をPDFにできないため、ZIPを作成できません。情報システムの担当に連絡してください。"
+        ) from fault
 
 
 def _plain_sheet(title: str, entry: Entry | None) -> str:
     return glyphs.substitute(render_to_string("public/_sheet_entry.html", {"title": title, "entry": entry}))
 
 
-def _volume(title: str, entries: Sequence[batch.Entry], setting: Setting, press: Press) -> bytes:
-    if not entries:
-        return caching.once([title], lambda: pdf.render([_plain_sheet(title, None)], title=title))
-    headings = "番号" if any(entry.number for entry in entries) else "", "名称"
-    volume = batch.Volume(title, headings=headings, remarks=[f"{len(entries):,}件　{format_date(setting.today)}作成"])
-    if lost := [entry.name for part in volume.add_each(_chunks(entries), press) for entry in part]:
-        raise DomainError(
-            f"「{lost[0]}」をPDFにできないため、ZIPを作成できません。情報システムの担当に連絡してください。"
-        )
-    return caching.once([title, *map(repr, entries)], volume.finish)
+def _volume(title: str, sheets: Sequence[tuple[batch.Entry, Path]], setting: Setting) -> IO[bytes]:
+    from printing.long_volumes import volume
 
-
-def _chunks(entries: Sequence[batch.Entry]) -> Iterator[Sequence[batch.Entry]]:
-    """Cut by the entries' names, not by their count, so that a new entry changes one chunk and not all later ones."""
-    start = 0
-    for end, entry in enumerate(entries, start=1):
-        if crc32(entry.bookmark.encode()) % batch.CHUNK == 0 or end in (start + 2 * batch.CHUNK, len(entries)):
-            yield entries[start:end]
-            start = end
+    if not sheets:
+        return BytesIO(caching.once([title], lambda: pdf.render([_plain_sheet(title, None)], title=title)))
+    number_column = "番号" if any(entry.number for entry, _ in sheets) else ""
+    heading = batch.Heading(title, (number_column, "名称"), [f"{len(sheets):,}件　{format_date(setting.today)}作成"])
+    texts = [title, *(f"{entry!r} {path.name}" for entry, path in sheets)]
+    return caching.once_as_file(texts, partial(volume.write, sheets=sheets, heading=heading))

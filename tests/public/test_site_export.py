@@ -142,7 +142,7 @@ def test_a_later_export_prints_only_what_has_changed(entries, monkeypatch):
         f"files/{entries[0].file.token}.pdf",
         "attachments/files.pdf",
     }
-    assert built.printed == 4  # the sheet, its part of the volume, the page numbers, and the volume
+    assert built.printed == 3  # the sheet, the page numbers, and the volume
 
 
 def test_an_entry_that_was_up_leaves_only_the_page_that_says_so(entries):

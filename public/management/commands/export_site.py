@@ -26,11 +26,11 @@ class Command(ProjectCommand):
         path = Path(options["file"])
         try:
             with scratch.whole_file(path, mode=0o644) as file:
-                built = services.build()
-                file.write(built.content)
+                written = services.write_zip(file)
         except OSError as error:
             raise CommandError(f"{path} に出力できません（{error.strerror}）。出力先を確認してください。") from error
         except DomainError as refusal:
             raise CommandError(str(refusal)) from refusal
-        services.store_export(built, actor=SYSTEM)
-        self.stdout.write(f"{path} に出力しました（新たに印刷したPDF {built.printed:,}件）。")
+        with path.open("rb") as finished:
+            services.store_export(written._replace(file=finished), actor=SYSTEM)
+        self.stdout.write(f"{path} に出力しました（新たに印刷したPDF {written.printed:,}件）。")

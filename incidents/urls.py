@@ -6,7 +6,7 @@ from incidents.audiences import views as audiences
 from incidents.cases.views import case, closing, dates, log, measures, relations, similar
 from incidents.desk import views as desk
 from incidents.duties.views import duties, tellings
-from incidents.publication.views import counts, publication, years
+from incidents.publication.views import counts, postings, publication, years
 from incidents.spreading.views import spread_answers, spreading
 from incidents.statements import views as statements
 from incidents.timeline import new_facts
@@ -75,6 +75,12 @@ urlpatterns = [
             "<int:pk>/statements/<int:number>/complete/",
             statements.CompleteStatementView.as_view(),
             name="complete_statement",
+        ),
+        path("<int:pk>/statements/<int:number>/post/", postings.PostReleaseView.as_view(), name="post_release"),
+        path(
+            "<int:pk>/statements/<int:number>/take-down/",
+            postings.TakeDownReleaseView.as_view(),
+            name="take_down_release",
         ),
         path("<int:pk>/statements/<int:number>/drop/", statements.DropStatementView.as_view(), name="drop_statement"),
     ),

@@ -420,7 +420,11 @@ class Progress:
             return Step(title, done=True, note=f"{note}。公表日の経過後に、公表ページに掲載します。")
         note += pending_note("public_entry", "incidents", incident.token)
         url = reverse("public_entry", args=["incidents", incident.token])
-        return Step(title, done=True, note=note, links=[Link("公表ページ", url)])
+        links = [Link("公表ページ", url)]
+        releases = self._papers(StatementStatus.ISSUED, [StatementKind.PRESS_RELEASE], "")
+        if releases and "decide_publication" in self.may:
+            links.append(Link("プレスリリースの掲載", f"{releases[-1].get_absolute_url()}#posting"))
+        return Step(title, done=True, note=note, links=links)
 
     def _closing(self) -> Step:
         incident, title = self.incident, "終了"

@@ -116,12 +116,17 @@ def draft_jointly(all_facts: Sequence[Facts], kind: str, law: str, wording: Word
         drafted = _DRAFTS.get(spec["key"])
         said = [drafted(facts, spec, wording) if drafted else "" for facts in all_facts]
         said = [words or PENDING.get(spec["key"], "") for words in said]
+        standard_text = spec.get("text", "")
+        if spec["key"] == "advice":
+            said = [words if _may_have_leaked(facts) else "" for facts, words in zip(all_facts, said, strict=True)]
+            if not any(map(_may_have_leaked, all_facts)):
+                standard_text = ""
         if spec["key"] in _ONCE:
             parts = list(dict.fromkeys(said))
         else:
             numbered = enumerate(zip(all_facts, said, strict=True), 1)
             parts = [f"{_label(number, facts)}\n{words}" for number, (facts, words) in numbered if words]
-        text = "\n".join(filter(None, [*parts, spec.get("text", "")]))
+        text = "\n".join(filter(None, [*parts, standard_text]))
         found.append(Drafted(spec["key"], _named(spec["heading"], law), spec["style"], text))
     return found
 

@@ -17,6 +17,7 @@ from history.writing import Actor
 from incidents.audiences.messages import COMMISSION
 from incidents.models import LEAK_REPORTS, Incident, IncidentStatus, Statement, StatementKind
 from incidents.models.tellings import Audience, Means, Reach, Telling
+from incidents.publication.services.postings import take_down_outdated
 from incidents.publication.services.publishing import is_published, publish_announced, published_with
 from incidents.publication.wording import FOR_OUTSIDE, is_bare, public_words
 from incidents.statements import form_items, services, typed_texts
@@ -120,6 +121,10 @@ class Statements(PaperKind):
             _note_telling(row, dispatch, actor, action)
         if dispatch.options.get("publishes") and dispatch.counts_from:
             publish_announced(row, announced_on=dispatch.counts_from, on=on, actor=actor)
+        if not dispatch.counts_from:
+            take_down_outdated(
+                Statement.objects.filter(pk=row.pk), reason="書類の取消し、返戻または送付の取消し", actor=actor
+            )
 
     def sending_note(self, row: Statement, dispatch: Dispatch) -> str:
         if dispatch.options.get("publishes") and published_with(row):
@@ -128,7 +133,7 @@ class Statements(PaperKind):
 
     def revocation_note(self, row: Statement) -> str:
         if row.kind == StatementKind.PRESS_RELEASE and any(map(is_published, incidents_of(row))):
-            return "事故の公表日と公表ページの掲載は、そのまま残ります。"
+            return "事故の公表日と公表ページの掲載は、そのまま残ります。掲載中のプレスリリースは、削除します。"
         return ""
 
     def draft_correction(self, row: Any, sentence: str, on: date, actor: Actor) -> Any:

@@ -34,6 +34,7 @@ from incidents.models import (
     StatementStatus,
 )
 from incidents.models.statements import DUTY_PAPERS
+from incidents.publication.services.postings import take_down_outdated
 from incidents.publication.services.publishing import require_not_held
 from incidents.statements import form_items
 from incidents.statements.changes import DATE_SECTION, changes_of, day_at_issue, head_facts
@@ -334,6 +335,8 @@ def issue_statement(
         else:
             row.file = issued.keep_sealed(code_of(row), row, pdf, key=row.key, purpose=NOTICE, actor=actor)
         row.store_as(actor, action="issue_statement")
+    if dispatch.replaces:
+        take_down_outdated(Statement.objects.filter(pk=dispatch.replaces.row), reason="書類の訂正", actor=actor)
     return row
 
 

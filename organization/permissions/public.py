@@ -19,7 +19,7 @@ SITE = {
 PUBLISHING = frozenset({
     "publish_file_entry", "publish_migrated_files", "correct_file_entry", "remove_file_entry",
     "publish_minutes", "republish_minutes", "unpublish_minutes",
-    "publish_incident", "publish_batch", "publish_yearly_table",
+    "publish_incident", "publish_batch", "publish_yearly_table", "post_release",
     "publish_reports", "publish_errata", "withdraw_errata", "show_assessment",
 })  # fmt: skip
 # Steps that may change a public page besides.
@@ -29,7 +29,7 @@ AFFECTING_THE_SITE = PUBLISHING | {
     "correct_activity", "correct_collecting_forms", "correct_activity_day", "correct_activity_abolition",
     "undo_activity_abolition", "update_entries", "undo_entry_update", "correct_entry_days",
     "return_minutes", "edit_correction_note", "cancel_incident", "undo_incident_cancellation", "edit_yearly_table",
-    "issue_annual_report", "edit_reference", "decide_publication",
+    "issue_annual_report", "edit_reference", "decide_publication", "take_down_release",
     "publish_assessment", "drop_assessment", "remove_assessment_sheet", "end_assessed_work",
 }  # fmt: skip
 

@@ -212,6 +212,7 @@ def incidents():
             Page(f"{name}_statement", "kokai-tanto", [opened.pk, draft.pk])
             for name in ("view", "edit", "issue", "drop")
         ],
+        *[Page(f"{name}_release", "kokai-tanto", [told.incident_id, told.pk]) for name in ("post", "take_down")],
         Page("view_statement", "kansa", [told.incident_id, told.pk]),
         Page("compare_statements", "kansa", [told.incident_id]),
         Page("compare_statements", "kokai-tanto", [opened.pk]),

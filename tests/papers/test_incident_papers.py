@@ -186,7 +186,10 @@ FROM_FACTS = [
     paper_variant(StatementKind.PROMPT, REPORTED, "act"),
     paper_variant(StatementKind.FINAL, REPORTED, "act"),
     LETTER,
-    paper_variant(StatementKind.PRESS_RELEASE, of_rows(IN_RELEASE, QUANTITY, PUBLIC_EVENT, PUBLIC_TELLING, MEASURE)),
+    paper_variant(
+        StatementKind.PRESS_RELEASE,
+        of_rows(IN_RELEASE.but(shown="risks_property"), QUANTITY, PUBLIC_EVENT, PUBLIC_TELLING, MEASURE),
+    ),
     paper_variant(StatementKind.COUNCIL_REPORT, of_rows(FOR_COUNCIL, QUANTITY, EVENT, PUBLIC_TELLING, MEASURE)),
     Variant("public incident", "page:public_entry", public_entry, LISTED),
     Variant("yearly table", "layout:incident-table page:public_incident_year_pdf", yearly_sheet, LISTED),

@@ -26,7 +26,9 @@ from incidents.duties.standing import duties_of
 from incidents.models import Counted, Incident, IncidentStatus, SpreadStatus
 from incidents.publication.corrections import differences, keep_published, present_facts
 from incidents.publication.publishing import PUBLISHING, policy_on
+from incidents.publication.services.postings import take_down_outdated
 from incidents.publication.services.publishing import is_published, require_public_words
+from incidents.statements.joint_releases import statements_about
 from organization import rules
 from organization.models import Department
 from records.sheets.kinds.base import partner_named
@@ -210,6 +212,7 @@ def cancel_incident(incident: Incident, *, reason: str, actor: Actor) -> Inciden
     if incident.spreads.filter(status=SpreadStatus.OPEN).exists():
         raise StillAsked
     incident.status, incident.cancel_reason, incident.ended_on = IncidentStatus.CANCELLED, reason, timezone.localdate()
+    take_down_outdated(statements_about(incident), reason="事故の取消し", actor=actor)
     return incident.store_as(actor, action="cancel_incident", reason=reason)
 
 

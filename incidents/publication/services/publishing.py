@@ -24,6 +24,7 @@ from incidents.publication.publishing import (
     unjudged,
     waiting,
 )
+from incidents.publication.services.postings import take_down_outdated
 from incidents.publication.wording import is_bare
 from incidents.statements.joint_releases import incidents_of, statements_about
 from incidents.statements.staff_names import require_no_staff_names
@@ -156,6 +157,7 @@ def decide_publication(
         _set_day(incident, published_on, on)
     if was_public and was_public != (present_facts(incident), incident.published_on):
         incident.corrected_on = on
+        take_down_outdated(statements_about(incident), reason="事故の公表内容の訂正", actor=actor)
     return incident.store_as(actor, action="decide_publication", reason=reason, published_facts=None)
 
 

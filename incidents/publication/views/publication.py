@@ -19,11 +19,12 @@ from incidents.cases.views.answering import (
     IncidentFormView,
     with_parts,
 )
-from incidents.models import Incident, PublicationPolicy
+from incidents.models import Incident, PublicationPolicy, StatementKind
 from incidents.publication import corrections, publishing
 from incidents.publication.forms.publication import DecidePublicationForm, PublishBatchForm, PublishForm, WordingForm
 from incidents.publication.services import publishing as services
 from incidents.publication.wording import is_bare, public_words
+from incidents.statements.joint_releases import statements_about
 from organization import rules
 from web import page_versions
 from web.columns import Column
@@ -47,6 +48,7 @@ def publication_panel(request: HttpRequest, incident: Incident) -> dict[str, Any
     is_published = services.is_published(incident)
     if is_published or incident.publication != services.Publication.AT_ONCE:
         may -= {"publish_incident"}
+    releases = statements_about(incident).sent().with_dispatch().filter(kind=StatementKind.PRESS_RELEASE)
     return {
         "publication": {
             "policy": policy,
@@ -54,6 +56,7 @@ def publication_panel(request: HttpRequest, incident: Incident) -> dict[str, Any
             "suggestion": None if incident.publication else publishing.suggestion(incident, policy),
             "words": publishing.public_words(incident) if incident.publication in publishing.PUBLISHING else "",
             "is_published": is_published,
+            "releases": releases.select_related("posting") if is_published else [],
             "may": may,
         }
     }

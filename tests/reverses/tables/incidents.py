@@ -7,8 +7,8 @@ from common.wareki import parse
 from incidents.cases import figures
 from incidents.cases.services import relations, reporting, reversals
 from incidents.duties.services import tellings
-from incidents.models import SpreadReply, StatementKind
-from incidents.publication.services import yearly_tables
+from incidents.models import PublicationPolicy, SpreadReply, StatementKind
+from incidents.publication.services import postings, yearly_tables
 from incidents.spreading.addressees import Whom
 from incidents.spreading.services import spread_answers, spreading
 from incidents.statements import services as statements
@@ -86,7 +86,20 @@ def last_years(w):
     reporting.accept_incident(reporting.report_incident(**report_of(w, "R6.5.10")), actor=w.office)
 
 
+@start(accepted)
+def announced(w):
+    PublicationPolicy(basis="公表基準").save_as(w.office, action="edit_reference")
+    w.incident.store_as(w.office, action="publish_incident", publication="at_once", published_on=str(DAY))
+    w.release = factories.sent(w.incident, StatementKind.PRESS_RELEASE, DAY)
+
+
 PAIRS = [
+    Pair(
+        "post_release",
+        announced,
+        lambda w: postings.post_release(w.release, on=DAY, actor=w.office),
+        lambda w: postings.take_down_release(w.release, reason=REASON, actor=w.office),
+    ),
     Pair(
         "report_incident",
         kind,

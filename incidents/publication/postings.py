@@ -1,0 +1,38 @@
+"""Which press releases stand on the public pages, and which of them may."""
+
+from datetime import date
+
+from django.db.models import Q
+
+from dispatches.models import Dispatch, Status
+from incidents.models import Incident, Statement, StatementKind
+from incidents.models.statements import StatementQuerySet
+from incidents.publication.publishing import names_in, policy_on, published
+from incidents.statements.joint_releases import incidents_of
+
+
+def posted_releases() -> StatementQuerySet:
+    """Return the releases that the office has posted and that are still sent, uncorrected and not cancelled."""
+    lapsed = Dispatch.objects.filter(~Q(status=Status.SENT), kind=Statement.PAPER_KIND)
+    return Statement.objects.filter(posting__is_removed=False).exclude(pk__in=lapsed.values("row"))
+
+
+def obstacle(release: Statement, day: date) -> str:
+    """Return why the paper cannot be posted, or an empty text."""
+    if release.kind != StatementKind.PRESS_RELEASE:
+        return "公表ページに掲載できる書類は、プレスリリースのみです。"
+    if release.stage in (Status.REPLACED, Status.CANCELLED):
+        return "訂正または取消しをしたプレスリリースは、掲載できません。新しいプレスリリースを掲載してください。"
+    if release.stage != Status.SENT:
+        return "発表していないプレスリリースは、掲載できません。先に発出し、送付を登録してください。"
+    if policy_on(day) is None:
+        return "事故の公表ページがないため、掲載できません。先にマスタ管理で、事故の公表の基準を登録してください。"
+    keys = [incident.pk for incident in incidents_of(release)]
+    if published(Incident.objects.filter(pk__in=keys), day).count() < len(keys):
+        return "公表していない事故を含むプレスリリースは、掲載できません。先に、対象の事故を全て公表してください。"
+    return ""
+
+
+def possible_names(release: Statement) -> list[str]:
+    texts = [f"{section.heading} {section.text}" for section in release.sections.all() if not section.is_removed]
+    return names_in("\n".join([release.title, *texts]))

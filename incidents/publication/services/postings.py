@@ -1,0 +1,52 @@
+"""Puts a press release on the public pages of its incidents, and takes it down."""
+
+from datetime import date
+
+from django.core.exceptions import ValidationError
+from django.db import transaction
+from django.db.models import QuerySet
+
+from history import side_effects
+from history.errors import DomainError, ReasonRequired
+from history.writing import Actor
+from incidents.models import ReleasePosting, Statement
+from incidents.publication.postings import obstacle, possible_names
+from incidents.statements.joint_releases import incidents_of
+from organization import rules
+from organization.locks import locked
+
+
+@transaction.atomic
+def post_release(release: Statement, *, on: date, actor: Actor, names_checked: bool = False) -> ReleasePosting:
+    """Show the whole release. Raises DomainError, and ValidationError for unchecked words that look like names."""
+    for incident in sorted(incidents_of(release), key=lambda incident: incident.pk):
+        locked(incident, actor, "post_release")
+    release = Statement.objects.get(pk=release.pk)
+    if refusal := obstacle(release, on):
+        raise DomainError(refusal)
+    posting = ReleasePosting.objects.filter(statement=release).first() or ReleasePosting(statement=release)
+    if posting.pk and not posting.is_removed:
+        raise DomainError("このプレスリリースは、既に掲載しています。")
+    if not names_checked and possible_names(release):
+        refusal = "学校名・個人名と思われる語があります。掲載してよい場合は、チェックを入れてください。"
+        raise ValidationError({"names_checked": refusal})
+    return posting.store_as(actor, action="post_release", posted_on=on, is_removed=False)
+
+
+@transaction.atomic
+def take_down_release(release: Statement, *, reason: str, actor: Actor) -> ReleasePosting:
+    """The incident's own page stays. Raises DomainError, ReasonRequired."""
+    locked(release.incident, actor, "take_down_release")
+    posting = ReleasePosting.objects.filter(statement=release, is_removed=False).first()
+    if posting is None:
+        raise DomainError("このプレスリリースは、公表ページに掲載していません。")
+    if not reason.strip():
+        raise ReasonRequired(rules.RULES["take_down_release"].label)
+    return posting.store_as(actor, action="take_down_release", reason=reason, is_removed=True)
+
+
+def take_down_outdated(papers: QuerySet[Statement], *, reason: str, actor: Actor) -> None:
+    """Follow a correction or a cancellation, in its transaction. Undoing that step does not post them again."""
+    for posting in ReleasePosting.objects.filter(statement__in=papers, is_removed=False):
+        posting.store_as(actor, action="take_down_release", reason=reason, is_removed=True)
+        side_effects.report(f"プレスリリース「{posting}」の公表ページへの掲載（取りやめ）")

@@ -104,7 +104,7 @@ def entry(version: ActivityVersion, setting: Setting, organ: str = "") -> Entry:
     shown = [
         replace(one, page_label=version.sensitive_label) if one.key == "sensitive" else one for one in fields(setting)
     ]
-    return Entry(ref, tuple(shown), values, organ, values.get("department", ""))
+    return Entry(ref, tuple(shown), values, organ, values.get("department", ""), valid_from=version.valid_from)
 
 
 def places(rows: QuerySet, setting: Setting) -> dict[int, tuple[str, str]]:

@@ -1,6 +1,6 @@
 """公表した記載: what everybody may see of one entry, as plain texts; no model reaches a public template."""
 
-from collections.abc import Collection, Mapping
+from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date
 from uuid import UUID
@@ -9,6 +9,7 @@ from django.urls import reverse
 
 from common import regime
 from public.fields import PublicField
+from public.releases import Release
 
 
 @dataclass(frozen=True)
@@ -57,6 +58,22 @@ class Entry:
     section: str
     published_on: date | None = None
     withheld: tuple[str, ...] = ()
+    releases: Sequence[Release] = ()
+    valid_from: date | None = None  # of its version; never shown
+
+    @property
+    def release_lines(self) -> list[tuple[str, str]]:
+        """Return the headings and texts of an incident's press releases."""
+        lines = []
+        for release in self.releases:
+            lines.append(("プレスリリース", release.title))
+            lines += [(section.heading or "プレスリリース", section.text) for section in release.sections]
+        return lines
+
+    @property
+    def texts(self) -> list[str]:
+        """Return all that a search finds it by."""
+        return [*self.values.values(), *(text for _, text in self.release_lines)]
 
     @property
     def told(self) -> dict[str, str]:

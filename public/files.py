@@ -85,6 +85,7 @@ def entry(state: PublishedState, setting: Setting) -> Entry:
         section=values["section_name"],
         published_on=state.entry.published_on,
         withheld=withheld(state.version),
+        valid_from=state.version.valid_from,
     )
 
 
@@ -160,13 +161,18 @@ def _events_of(published: PublicEntry, said: list[PublishedState], setting: Sett
     return found
 
 
-def newest(setting: Setting, limit: int) -> list[Event]:
-    """The newest events of all open registers; one statement."""
-    known = PublishedState.objects.filter(
+def states_so_far(setting: Setting) -> QuerySet:
+    """Return all that the entries of the open registers have said until today."""
+    return PublishedState.objects.filter(
         since__lte=setting.today,
         entry__published_on__lte=setting.today,
         entry__register__in=open_registers(setting),
     )
+
+
+def newest(setting: Setting, limit: int) -> list[Event]:
+    """The newest events of all open registers; one statement."""
+    known = states_so_far(setting)
     said = known.order_by("-since", "-pk").values("entry")[:limit]
     removed = known.filter(entry__removed_on__lte=setting.today).order_by("-entry__removed_on", "-pk")
     wanted = Q(entry__in=said) | Q(entry__in=removed.values("entry")[:limit])

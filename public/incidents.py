@@ -5,11 +5,11 @@ from the day that was written down; its address is its token. A cancelled one le
 """
 
 import re
-from collections.abc import Collection, Mapping
+from collections.abc import Collection, Mapping, Sequence
 from datetime import date
 from uuid import UUID
 
-from django.db.models import Prefetch, Q, QuerySet
+from django.db.models import Exists, OuterRef, Prefetch, Q, QuerySet
 
 from incidents.models import (
     Counted,
@@ -19,9 +19,11 @@ from incidents.models import (
     IncidentStatus,
     PublicationPolicy,
     Quantity,
+    ReleasePosting,
 )
 from incidents.publication import corrections, publishing
 from incidents.search import cases_of
+from public import releases
 from public.entries import Entry, Event, Page, Ref
 from public.fields import INCIDENT_FIELDS, labels
 from public.setting import Setting
@@ -57,11 +59,16 @@ def _name(facts: Mapping[str, str]) -> str:
     return f"{facts['kind']}（{facts['month']}）"
 
 
-def entry(incident: Incident) -> Entry:
-    """One row of `rows`."""
+def entries(found: Sequence[Incident]) -> list[Entry]:
+    """Return rows of `rows` as entries, with the press releases that are posted."""
+    posted = releases.of_incidents([incident.pk for incident in found if incident.has_release])
+    return [_entry(incident, posted.get(incident.pk, [])) for incident in found]
+
+
+def _entry(incident: Incident, posted: Sequence[releases.Release]) -> Entry:
     values = texts(incident)
     ref = Ref(KIND, incident.token, values["name"])
-    return Entry(ref, INCIDENT_FIELDS, values, "", values["department"], published_on=incident.published_on.end)
+    return Entry(ref, INCIDENT_FIELDS, values, "", values["department"], incident.published_on.end, releases=posted)
 
 
 def sections(found: QuerySet) -> list[str]:
@@ -89,7 +96,7 @@ def page(key: UUID, setting: Setting) -> Page | None:
         return Page(Ref(KIND, key, ""), KIND, LABEL, None, "この帳簿は、現在公表していません。", None, [])
     if incident.status == IncidentStatus.CANCELLED:
         return Page(Ref(KIND, key, ""), KIND, LABEL, None, "この事故の公表は、取り消しました。", None, [])
-    found = entry(incident)
+    (found,) = entries([incident])
     corrected = [Event(incident.corrected_on, "訂正", found.ref, LABEL)] if incident.corrected_on else []
     return Page(found.ref, KIND, LABEL, found, "", None, [*corrected, _event(incident)])
 
@@ -117,7 +124,9 @@ def _with_parts() -> QuerySet:
     shares = Prefetch("departments", IncidentDepartment.objects.filter(is_removed=False), to_attr="public_shares")
     affected = Quantity.objects.filter(is_removed=False, counted=Counted.AFFECTED)
     counts = Prefetch("quantities", affected, to_attr="public_counts")
-    return Incident.objects.select_related("kind").prefetch_related(shares, counts)
+    about = Q(statement__incident=OuterRef("pk")) | Q(statement__joint__incident=OuterRef("pk"))
+    found = Incident.objects.annotate(has_release=Exists(ReleasePosting.objects.filter(about, is_removed=False)))
+    return found.select_related("kind").prefetch_related(shares, counts)
 
 
 def register_documents() -> None:
@@ -134,6 +143,7 @@ def register_documents() -> None:
                 Incident: lambda rows: [row.pk for row in rows],
                 IncidentDepartment: lambda rows: [row.incident_id for row in rows],
                 Quantity: lambda rows: [row.incident_id for row in rows],
+                ReleasePosting: releases.incident_keys,
                 IncidentKind: lambda rows: cases_of("kind", rows),
             },
             drafts=lambda user: Incident.objects.none().values("pk"),
@@ -144,15 +154,15 @@ def register_documents() -> None:
 
 def _documents(identities: Collection[int]) -> list[Document]:
     """Of the cases that are or will be published; the register says when they are found whether the day has come."""
-    found = publishing.published(_with_parts(), date.max).filter(pk__in=identities)
-    return [_document(incident) for incident in found]
+    found = list(publishing.published(_with_parts(), date.max).filter(pk__in=identities))
+    return [_document(incident.pk, entry) for incident, entry in zip(found, entries(found), strict=True)]
 
 
-def _document(incident: Incident) -> Document:
-    told: Mapping[str, str] = texts(incident)
+def _document(identity: int, entry: Entry) -> Document:
     named = labels(INCIDENT_FIELDS)
-    lines = [Line(named[key], text) for key, text in told.items() if text and key != "name"]
-    return Document(Audience.PUBLIC, incident.pk, told["name"], lines=lines)
+    lines = [Line(named[key], text) for key, text in entry.values.items() if text and key != "name"]
+    lines += [Line(heading, text) for heading, text in entry.release_lines]
+    return Document(Audience.PUBLIC, identity, entry.ref.name, lines=lines)
 
 
 def _never_to_staff(user: object, identities: Collection[int], versions: Collection[int], day: date) -> Presented:

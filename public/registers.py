@@ -159,7 +159,9 @@ REGISTERS = {
         Register(
             code=incidents.KIND,
             label=incidents.LABEL,
-            about=localize_lazy("個人情報に係る事故のうち、区が公表したものです。個人や学校の名称は掲載していません。"),
+            about=localize_lazy(
+                "個人情報の漏えい、紛失などの事故のうち、区が公表したものです。概要には、個人や学校の名称は掲載していません。"
+            ),
             citation="",
             kind=incidents.KIND,
             found_as=incidents.FOUND_AS,
@@ -173,7 +175,7 @@ REGISTERS = {
             places=lambda rows, setting: [Place("", name) for name in incidents.sections(rows)],
             organs=lambda rows, setting: {},
             narrowed=lambda rows, setting, place: incidents.of_section(rows, place.section) if place.section else rows,
-            entries=lambda rows, setting: [incidents.entry(row) for row in rows],
+            entries=lambda rows, setting: incidents.entries(rows),
             updated=_never,
         ),
     )
@@ -205,5 +207,5 @@ def published_files() -> QuerySet:
 
 def newest(setting: Setting, limit: int) -> list[Event]:
     """What is new in all open registers, newest first; four statements at most."""
-    found = [part for each in (files, activities, incidents) for part in each.newest(setting, limit)]
+    found = [part for each in (incidents, files, activities) for part in each.newest(setting, limit)]
     return sorted(found, key=lambda event: event.day, reverse=True)[:limit]

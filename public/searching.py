@@ -1,10 +1,11 @@
 """公表の検索: entries of the open registers, and published 要録, whose public texts of today hold every word typed."""
 
-import re
-from collections import Counter
-from collections.abc import Iterable, Iterator
-from dataclasses import dataclass
+from collections import Counter, defaultdict
+from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import dataclass, replace
+from itertools import islice
 
+from django.db.models import QuerySet
 from django.urls import reverse
 
 from common.wareki import format_date
@@ -13,11 +14,11 @@ from councils.minutes.editions import as_published
 from councils.minutes.search_minutes import KIND as MINUTES
 from councils.minutes.search_minutes import public_texts
 from councils.models import Minutes
-from public import opinions, synonyms
+from public import incidents, opinions, synonyms, topics
 from public.councils import published_minutes
 from public.entries import Entry
 from public.models import SynonymList
-from public.registers import Register, open_today
+from public.registers import REGISTERS, Register, open_today
 from public.setting import Setting
 from search import marking
 from search.marking import Passage, Piece, Told
@@ -31,8 +32,9 @@ GUIDE_WORDS = (
     "開示", "請求", "訂正", "利用停止", "自己情報", "保有個人情報", "自分の", "私の", "わたしの", "本人確認", "委任状",
     "代理人", "手数料", "閲覧", "写し", "コピー", "見たい", "削除", "消去", "情報公開", "かいじ", "せいきゅう",
 )  # fmt: skip
-# What residents call the minutes. With further words, the minutes are searched for those.
-MINUTES_WORDS = ("議事録", "会議録", "議事要旨", "議事概要", "会議要録")
+# A set of minutes is as long as a hundred entries, so a page quotes from only so many of them.
+QUOTED_MINUTES = 5
+_MINUTES_LABEL = "審議会の会議要録"
 Reading = tuple[Query, tuple[str, ...]]  # what is looked for, and the synonyms in it
 
 
@@ -52,10 +54,21 @@ class Hit:
 
 
 @dataclass(frozen=True)
+class Match:
+    """An incident or a set of minutes that was found. They pile up, so only `shown` reads their texts."""
+
+    kind: str
+    kind_label: str
+    identity: int
+    query: Query
+    synonyms: tuple[str, ...]
+
+
+@dataclass(frozen=True)
 class Results:
     """The hits by kind, the best of each first; `is_capped` where there were more than are read."""
 
-    hits: list[Hit]
+    hits: list[Hit | Match]
     is_capped: bool
 
     @property
@@ -75,34 +88,70 @@ def find(text: str, setting: Setting, within: Register | None = None) -> Results
     The search documents narrow down; what is found must stand in an open register of today, in its public words of
     today, so nothing is found by a word that is no longer or not yet public.
     """
-    order: dict[tuple[str, int], int] = {}
-    readings, is_capped = [], False
-    for words, official in synonyms.readings(text[:LONGEST], SynonymList.current().synonyms if text else {}):
-        found = find_documents(words, actor=None, kinds=within and [within.found_as], size=MOST - len(order))
-        for hit in found.hits:
-            order.setdefault((hit.kind, hit.identity), len(order))
-        readings.append((found.query, official))
-        if is_capped := len(order) >= MOST:
-            break
-    hits = [] if within else _guide(readings)
-    for register in [within] if within else open_today(setting):
-        places = {identity: place for (kind, identity), place in order.items() if kind == register.found_as}
-        hits += sorted(_entries(register, list(places), readings, setting), key=lambda hit: places[hit.identity])
-    said = _minutes([pk for kind, pk in order if kind == MINUTES], readings)
-    hits += sorted(said, key=lambda hit: order[MINUTES, hit.identity])
+    text = text[:LONGEST]
+    vocabulary = SynonymList.current().synonyms if text else {}
+    readings = _readings(text, vocabulary)
+    indexed = _indexed(text, vocabulary, within and [within.found_as])
+    hits: list[Hit | Match] = []
     if within is None:
+        hits += _guide(readings)
+    for register in [within] if within else open_today(setting):
+        found = indexed[register.found_as]
+        if register.kind == incidents.KIND:
+            rows = register.rows(setting, setting.today)
+            found = _still_public(rows, found, register.found_as, topics.INCIDENTS.other_words(text), vocabulary)
+            hits += [Match(register.code, register.label, pk, *reading) for pk, reading in found.items()]
+        else:
+            entries = {hit.identity: hit for hit in _entries(register, list(found), readings, setting)}
+            hits += [entries[identity] for identity in found if identity in entries]
+    if within is None:
+        other_words = topics.MINUTES.other_words(text)
+        found = _still_public(published_minutes(), indexed[MINUTES], MINUTES, other_words, vocabulary)
+        hits += [Match(MINUTES, _MINUTES_LABEL, pk, *reading) for pk, reading in found.items()]
         hits += _opinions(readings)
-    known = {hit.url for hit in hits}
-    return Results(hits + ([] if within else [hit for hit in _by_name(text) if hit.url not in known]), is_capped)
+    return Results(hits, is_capped=sum(map(len, indexed.values())) >= MOST)
 
 
-def _by_name(text: str) -> Iterator[Hit]:
-    """The minutes for somebody who asks for 議事録: all of them, or those with the other words."""
-    rest, count = re.subn(f"の?(?:{'|'.join(MINUTES_WORDS)})", " ", text[:LONGEST])
-    if count:
-        variants = synonyms.readings(rest, SynonymList.current().synonyms)
-        wanted = list(published_minutes().values_list("pk", flat=True)[:MOST])
-        yield from _minutes(wanted, [(understand(words), official) for words, official in variants])
+def shown(page: Sequence[Hit | Match], setting: Setting) -> list[Hit]:
+    """Return one page of results with their texts of today."""
+    matches = [hit for hit in page if isinstance(hit, Match)]
+    hits = [hit for hit in page if isinstance(hit, Hit)]
+    hits += _incidents({match.identity: match for match in matches if match.kind == incidents.KIND}, setting)
+    hits += _minutes({match.identity: match for match in matches if match.kind == MINUTES})
+    order = [(hit.kind, hit.identity) for hit in page]
+    return sorted(hits, key=lambda hit: order.index((hit.kind, hit.identity)))
+
+
+def _readings(text: str, vocabulary: synonyms.Synonyms) -> list[Reading]:
+    return [(understand(words), official) for words, official in synonyms.readings(text, vocabulary)]
+
+
+def _indexed(text: str, vocabulary: synonyms.Synonyms, kinds: list[str] | None) -> dict[str, dict[int, Reading]]:
+    """Return by kind what the index finds, the best first, each with the first reading that finds it."""
+    indexed: dict[str, dict[int, Reading]] = defaultdict(dict)
+    for words, official in synonyms.readings(text, vocabulary):
+        room = MOST - sum(map(len, indexed.values()))
+        if not room:
+            break
+        found = find_documents(words, actor=None, kinds=kinds, size=room, with_texts=False)
+        for hit in found.hits:
+            indexed[hit.kind].setdefault(hit.identity, (found.query, official))
+    return indexed
+
+
+def _still_public(
+    rows: QuerySet, found: dict[int, Reading], kind: str, other_words: str | None, vocabulary: synonyms.Synonyms
+) -> dict[int, Reading]:
+    """Return those of `found` that are among `rows`, in the order of these, which is the newest first.
+
+    A search that names the kind itself also finds all rows that have its `other_words`.
+    """
+    keys = rows.prefetch_related(None).values_list("pk", flat=True)
+    if other_words is not None:
+        if not understand(other_words):
+            return {pk: found.get(pk, (Query(()), ())) for pk in keys}
+        found = _indexed(other_words, vocabulary, [kind])[kind] | found
+    return {pk: found[pk] for pk in keys.filter(pk__in=found)}
 
 
 def _guide(readings: list[Reading]) -> list[Hit]:
@@ -126,6 +175,7 @@ def _entries(register: Register, wanted: list[int], readings: list[Reading], set
 def _of_entry(register: Register, entry: Entry, identity: int, query: Query, official: tuple[str, ...]) -> Hit:
     name = entry.ref.name
     lines = [Told(field.page_label or field.label, text) for field, text in entry.lines if text and field.key != "name"]
+    lines += [Told(heading, text) for heading, text in entry.release_lines]
     return Hit(
         name=name,
         url=entry.ref.url,
@@ -139,26 +189,35 @@ def _of_entry(register: Register, entry: Entry, identity: int, query: Query, off
     )
 
 
-def _minutes(wanted: list[int], readings: list[Reading]) -> Iterator[Hit]:
-    if not wanted:
-        return
-    said = as_published(published_minutes().filter(pk__in=wanted))
-    texts = public_texts(said) if said else {}
-    for minutes in said:
-        if reading := _reading_in([minutes.title, *(words for _, words in texts[minutes.pk])], readings):
-            yield _of_minutes(minutes, texts[minutes.pk], *reading)
+def _incidents(matches: dict[int, Match], setting: Setting) -> Iterator[Hit]:
+    rows = list(incidents.rows(setting, setting.today).filter(pk__in=matches))
+    for row, entry in zip(rows, incidents.entries(rows), strict=True):
+        hit = _of_entry(REGISTERS[incidents.KIND], entry, row.pk, matches[row.pk].query, matches[row.pk].synonyms)
+        # Its name is only its kind and month.
+        summary = Passage("内容", [Piece(entry.values["content"], is_hit=False)])
+        yield replace(hit, passages=hit.passages or [summary])
+
+
+def _minutes(matches: dict[int, Match]) -> Iterator[Hit]:
+    rows = as_published(published_minutes().filter(pk__in=matches))
+    texts = public_texts([minutes for minutes in rows if matches[minutes.pk].query][:QUOTED_MINUTES])
+    for minutes in rows:
+        match = matches[minutes.pk]
+        yield _of_minutes(minutes, texts.get(minutes.pk, []), match.query, match.synonyms)
 
 
 def _of_minutes(minutes: Minutes, lines: list[tuple[str, str]], query: Query, official: tuple[str, ...]) -> Hit:
-    told = [Told(label, words) for label, words in lines]
+    # Marking follows each character, so it gets only the lines that will be shown.
+    matching = (Told(label, words) for label, words in lines if any(phrase in key(words) for phrase in query.phrases))
+    told = islice(matching, marking.MOST_LINES)
     return Hit(
         name=minutes.title,
         url=reverse("public_minutes", args=[minutes.meeting.token]),
         title=marking.marked(minutes.title, query),
         where=minutes.when,
         passages=marking.passages_of(told, query, minutes.title),
-        kind="minutes",
-        kind_label="審議会の会議要録",
+        kind=MINUTES,
+        kind_label=_MINUTES_LABEL,
         identity=minutes.pk,
         synonyms=official,
     )

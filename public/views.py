@@ -1,16 +1,17 @@
 """公表のページ: the published registers for everybody; they ask neither who looks nor for any cookie."""
 
+from dataclasses import replace
 from uuid import UUID
 
 from django.http import Http404, HttpRequest, HttpResponse
 from django.urls import reverse
 
-from common.paging import page_of
-from public import feeds, incidents, listing, open_data, papers, searching
+from common.paging import PER_PAGE, page_of
+from public import feeds, incidents, listing, news, open_data, papers, searching
 from public.annual import issued_reports
 from public.entries import Page
 from public.framing import answer_csv, answer_json, for_everybody, inline_pdf, listed, show, today
-from public.registers import KINDS, REGISTERS, Register, newest, open_today
+from public.registers import KINDS, REGISTERS, Register, open_today
 from public.setting import Setting
 from public.site import catalog
 from public.yearly import issued_tables
@@ -25,7 +26,7 @@ def front(request: HttpRequest) -> HttpResponse:
     counted = [(register, register.rows(known, known.today).count()) for register in open_today(known)]
     context = {
         "counted": counted,
-        "events": newest(known, NEW_ON_FRONT),
+        "news": news.lines(known, NEW_ON_FRONT),
         "tables": issued_tables(),
         "reports": issued_reports(known).defer("printed"),
     }
@@ -167,5 +168,7 @@ def search(request: HttpRequest) -> HttpResponse:
         return show(request, "contents", known, {"items": items})
     text = request.GET.get("q", "").strip()[: searching.LONGEST]
     found, kind = searching.find(text, known), request.GET.get("kind", "")
-    page = page_of(request, [hit for hit in found.hits if kind in ("", hit.kind)])
+    per_page = searching.QUOTED_MINUTES if kind == searching.MINUTES else PER_PAGE
+    page = page_of(request, [hit for hit in found.hits if kind in ("", hit.kind)], per_page)
+    page = replace(page, rows=searching.shown(page.rows, known))
     return show(request, "search", known, {"text": text, "found": found, "kind": kind, "page": page})

@@ -60,11 +60,17 @@ class Found:
 
 
 def find(
-    text: str, *, actor: Actor | None, kinds: Collection[str] | None = None, start: int = 0, size: int = 20
+    text: str,
+    *,
+    actor: Actor | None,
+    kinds: Collection[str] | None = None,
+    start: int = 0,
+    size: int = 20,
+    with_texts: bool = True,
 ) -> Found:
     """The hits from `start` on for `actor` (None: for everybody, in what is public), of all `kinds` or some.
 
-    At most three statements, whatever is found.
+    At most three statements, whatever is found. Without `with_texts` the documents' texts are not read.
     """
     query = understand(text)
     scopes = _scopes(actor, kinds) if query else []
@@ -77,7 +83,8 @@ def find(
     if total > MOST and not engines.order_is_free():
         ranks = ranks | _first_of_common(query, scopes, ranks, start + size)
     order = _merged(ranks)[:MOST][start : start + size]
-    rows = SearchDocument.objects.only("identity", "title", "passages").in_bulk([number for _, number in order])
+    columns = ["identity", "title", "passages"] if with_texts else ["identity"]
+    rows = SearchDocument.objects.only(*columns).in_bulk([number for _, number in order])
     # A document that was replaced since its number was read is not there any more.
     hits = [_hit(rank, number, rows[number]) for rank, number in order if number in rows]
     # The primary keys say it: no statement for it, and none for each kind.

@@ -2,13 +2,15 @@
 
 import posixpath
 import re
+import shutil
 from collections import deque
-from collections.abc import Callable, Collection
+from collections.abc import Callable, Collection, Mapping
 from dataclasses import replace
 from functools import partial
 from html import unescape
 from io import BytesIO
 from pathlib import Path
+from tempfile import TemporaryFile
 from typing import IO, cast
 from urllib.parse import urlsplit
 from zipfile import ZipFile
@@ -21,11 +23,13 @@ from django.urls import resolve
 from common import progress
 from common.tables.writing import xlsx_bytes
 from common.zip_entries import add_folders, copy_file
-from public import open_data
+from public import assessments, open_data
 from public.framing import EXPORTED
 from public.registers import open_today
 from public.setting import Setting
-from public.site import volumes
+from public.site import attachments, volumes
+from public.site.attachments import Attachment
+from public.site.catalog import Listed
 from public.site.middleware import ASSETS, ROOT
 
 _LINK = re.compile(rf'(?<= )(href|src|action)="({ROOT}[^"]*)"')
@@ -64,8 +68,9 @@ class Archive:
         self._expected = 0
         self._written = 0
 
-    def write(self, urls: Collection[str]) -> None:
-        """The front page, those of `urls` that exist, all that they lead to, and the registers as attachments."""
+    def write(self, pages: Mapping[str, Listed], former: Collection[str]) -> None:
+        """Write the front page, `pages`, the `former` URLs that still exist, all that they lead to, and attachments."""
+        urls = [*pages, *former]
         self._expected = _FILES_A_PAGE * len(urls)
         token = EXPORTED.set(self._setting)
         try:
@@ -75,6 +80,7 @@ class Archive:
                 self._follow(url)
             while self._waiting:
                 self._write_page(self._waiting.popleft())
+            self._write_attachments(pages)
             self._report(self._written, self._written)
         finally:
             EXPORTED.reset(token)
@@ -82,11 +88,33 @@ class Archive:
     def _write_registers(self) -> None:
         """First, so that the sheets are printed side by side and not one by one by their view."""
         for register in open_today(self._setting):
-            name = f"attachments/{register.code}"
+            name = f"{attachments.FOLDER}/{register.code}"
             for url, file in volumes.prints(register, self._setting):
                 self._add(file_name(url) if url else f"{name}.pdf", file)
             table = open_data.as_table(register, self._setting, partial(self._absolute, name))
             self._add(f"{name}.xlsx", BytesIO(xlsx_bytes(*table, title=str(register.label))))
+
+    def _write_attachments(self, pages: Mapping[str, Listed]) -> None:
+        contents = [
+            Attachment(f"{register.code}.{suffix}", str(register.label), "全件")
+            for register in open_today(self._setting)
+            for suffix in ("pdf", "xlsx")
+        ]
+        for name, attachment in attachments.copies(self._target.namelist(), pages, self._setting):
+            self._copy(name, f"{attachments.FOLDER}/{attachment.name}")
+            contents.append(attachment)
+        if notice := attachments.assessment_notice(self._setting):
+            self._add(f"{attachments.FOLDER}/assessments.pdf", BytesIO(notice))
+            contents.append(Attachment("assessments.pdf", assessments.TITLE, "意見募集と公表の案内"))
+        self._add(attachments.CONTENTS, BytesIO(xlsx_bytes(attachments.HEADINGS, contents, title="添付ファイル")))
+
+    def _copy(self, name: str, new_name: str) -> None:
+        """A ZIP cannot be read while one of its files is being written."""
+        with TemporaryFile() as copy:
+            with self._target.open(name) as original:
+                shutil.copyfileobj(original, copy)
+            copy.seek(0)
+            self._add(new_name, copy)
 
     def _write_page(self, url: str) -> None:
         name = file_name(url)

@@ -1,8 +1,9 @@
 """What is public today, page by page. The export, its search and the office's task all start from `SOURCES`."""
 
 import json
-from collections.abc import Callable, Iterable, Iterator, Sequence
+from collections.abc import Callable, Hashable, Iterable, Iterator, Sequence
 from dataclasses import asdict, dataclass
+from datetime import date
 from functools import partial
 from hashlib import sha256
 from typing import NamedTuple
@@ -26,8 +27,9 @@ from public.annual import issued_reports
 from public.councils import published_minutes
 from public.models import SynonymList
 from public.registers import REGISTERS, Register
-from public.searching import GUIDE_WORDS, MINUTES_WORDS
+from public.searching import GUIDE_WORDS
 from public.setting import Setting
+from public.topics import MINUTES_WORDS
 from public.yearly import issued_tables
 from registry.models import CustomField
 from reports.models import Erratum
@@ -41,6 +43,9 @@ class Item:
     facts      whatever else the page shows, as far as it can change
     is_urgent  a new or changed one cannot wait
     leads      a search that contains one of these words finds it
+    kind       of a register's entry, for the words that ask for that kind (public.topics)
+    summary    stands under a title that says too little
+    edition    the first day of an entry's version, which a change (変更) moves and a correction (訂正) does not
     """
 
     url: str
@@ -51,6 +56,9 @@ class Item:
     where: str = ""
     is_urgent: bool = False
     leads: Sequence[str] = ()
+    kind: str = ""
+    summary: str = ""
+    edition: date | None = None
 
 
 class Listed(NamedTuple):
@@ -70,10 +78,13 @@ def _entries(register: Register, setting: Setting) -> Iterator[Item]:
             entry.ref.url,
             str(register.label),
             entry.ref.title,
-            texts=list(entry.values.values()),
+            texts=entry.texts,
             facts=[register.code, entry.withheld, entry.published_on, updated.get(entry.ref.key)],
             where=f"{entry.organ}　{entry.section}",
             is_urgent=register.kind == incidents.KIND or bool(entry.withheld),
+            kind=register.kind,
+            summary=entry.values.get("content", ""),
+            edition=entry.valid_from,
         )
 
 
@@ -160,10 +171,15 @@ _LISTED: Memo[dict[str, Listed]] = Memo()
 
 def listing(setting: Setting, sources: Iterable[Source] = SOURCES) -> dict[str, Listed]:
     """By URL. A source is read again only after a write to its tables."""
-    state = _digest(asdict(setting)), municipality.last_read()
+    state = memo_key(setting)
     trail: dict[int, object] = {}
     parts = (_LISTED.get((source, state), partial(_listed, source, setting), trail) for source in sources)
     return {url: listed for part in parts for url, listed in part.items()}
+
+
+def memo_key(setting: Setting) -> Hashable:
+    """Return what a kept result depends on besides its own queries."""
+    return _digest(asdict(setting)), municipality.last_read()
 
 
 def _listed(source: Source, setting: Setting) -> dict[str, Listed]:

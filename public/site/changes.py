@@ -14,7 +14,7 @@ from history.memo import Memo
 from organization.models import Ward
 from public import setting
 from public.models import SiteExport
-from public.site import catalog
+from public.site import catalog, deletions
 from public.site.catalog import Listed
 
 
@@ -32,11 +32,12 @@ class Change(NamedTuple):
     kind: Kind
     url: str
     page: Listed
+    loses_words: bool = False
 
     @property
     def is_urgent(self) -> bool:
-        """A withdrawal, a leak, or an entry with withheld items."""
-        return self.kind == Kind.REMOVED or self.page.is_urgent
+        """A withdrawal, a correction that takes words out, a leak, or an entry with withheld items."""
+        return self.kind == Kind.REMOVED or self.loses_words or self.page.is_urgent
 
 
 _PENDING: Memo[dict[str, Change]] = Memo()
@@ -50,11 +51,21 @@ def uploads() -> QuerySet[SiteExport]:
 def since(export: SiteExport | None, day: date) -> dict[str, Change]:
     """By URL, the urgent ones first; without an export everything is new."""
     old = {url: Listed(*page) for url, page in export.pages.items()} if export else {}
-    new = catalog.listing(setting.read(day))
+    known = setting.read(day)
+    new = catalog.listing(known)
+    changed = {url: page for url, page in new.items() if old.get(url, page).digest != page.digest}
+    ordinary = {url for url, page in changed.items() if not page.is_urgent}
+    shortened = deletions.pages_with_deletions(export, ordinary, known) if export else set()
     found = [Change(Kind.REMOVED, url, page) for url, page in old.items() if url not in new]
-    found += [Change(Kind.CHANGED, url, page) for url, page in new.items() if old.get(url, page).digest != page.digest]
+    found += [Change(Kind.CHANGED, url, page, url in shortened) for url, page in changed.items()]
     found += [Change(Kind.NEW, url, page) for url, page in new.items() if url not in old]
     return {change.url: change for change in sorted(found, key=lambda change: not change.is_urgent)}
+
+
+def is_current(export: SiteExport, day: date) -> bool:
+    """Return whether the export holds just what is public on `day`."""
+    exported = {url: Listed(*page).digest for url, page in export.pages.items()}
+    return exported == {url: page.digest for url, page in catalog.listing(setting.read(day)).items()}
 
 
 @read_once

@@ -145,7 +145,7 @@ def write_zip(file: IO[bytes], report: Callable[[int, int], None] = lambda done,
             file.seek(0)
             file.truncate()
             with ZipFile(file, "w", ZIP_DEFLATED) as target:
-                Archive(target, known, report).write([*pages, *sorted(former - pages.keys())])
+                Archive(target, known, report).write(pages, sorted(former - pages.keys()))
             if catalog.listing(setting.read(timezone.localdate())) == pages:
                 return Written(file, pages, len(prints.printed))
     raise DomainError("作成中に、公表する内容が繰り返し変更されました。しばらくしてから、再度作成してください。")

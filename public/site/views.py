@@ -35,7 +35,7 @@ def site_status(request: HttpRequest) -> HttpResponse:
         "exports": exports,
         "latest": latest,
         "running": services.running_export(request.user.pk),
-        "is_current": latest is not None and not changes.since(latest, today),
+        "is_current": latest is not None and changes.is_current(latest, today),
     }
     return render(request, "public/site_status.html", context)
 

@@ -23,7 +23,7 @@ from public.setting import Setting
 
 logger = logging.getLogger(__name__)
 
-_PROCESSES = min(PROCESSES, 3)  # each holds about 130 MB
+_PROCESSES = min(PROCESSES, 2)  # each holds about 150 MB
 
 
 def prints(register: Register, setting: Setting) -> Iterator[tuple[str, IO[bytes]]]:

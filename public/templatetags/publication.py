@@ -11,7 +11,7 @@ from common import publication
 from common.templatetags.ui import chip
 from common.text import foldings
 from organization import rules
-from public import setting
+from public import incidents, setting, topics
 from public.models import SynonymList
 from reports.models import AnnualReport
 from search.words import key
@@ -37,7 +37,8 @@ def search_words(texts: Iterable[str]) -> str:
 def search_vocabulary() -> str:
     """The synonyms and the foldings of characters, for static/js/public-search.js."""
     synonyms = {word: [key(one) for one in official] for word, official in SynonymList.current().synonyms.items()}
-    return json_script({"synonyms": synonyms, "foldings": foldings()}, "vocabulary")
+    by_kind = {incidents.KIND: topics.INCIDENTS._asdict()}
+    return json_script({"synonyms": synonyms, "foldings": foldings(), "topics": by_kind}, "vocabulary")
 
 
 @register.inclusion_tag("public/_report_publication.html", takes_context=True)

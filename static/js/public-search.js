@@ -3,7 +3,7 @@
 (() => {
   const form = document.getElementById("narrowing");
   const status = document.getElementById("narrowed");
-  const { synonyms, foldings } = JSON.parse(document.getElementById("vocabulary").textContent);
+  const { synonyms, foldings, topics } = JSON.parse(document.getElementById("vocabulary").textContent);
   const rows = [...document.querySelectorAll("[data-words]")];
   const selects = [...form.querySelectorAll("select")];
 
@@ -25,6 +25,17 @@
     return wanted.every((readings) => readings.some(has));
   }
 
+  // For each kind of page that the search names (漏えい), what else those pages must hold.
+  function otherWordsOf(text) {
+    const folded = phrasesOf(text).join(" ");
+    const byKind = new Map();
+    for (const [kind, { names, dropped }] of Object.entries(topics)) {
+      if (!new RegExp(names).test(folded)) continue;
+      byKind.set(kind, phrasesOf(folded.replace(new RegExp(dropped, "g"), " ")).map(readingsOf));
+    }
+    return byKind;
+  }
+
   function isIn(row, select) {
     return !select.value || row.dataset[select.name].split("、").includes(select.value)
       || row.dataset[select.name] === select.value;
@@ -32,7 +43,11 @@
 
   function narrow() {
     const wanted = phrasesOf(form.elements.q.value.replace(/の(?=議事|会議)/g, " ")).map(readingsOf);
-    for (const row of rows) row.hidden = !(holds(row, wanted) && selects.every((select) => isIn(row, select)));
+    const otherWords = otherWordsOf(form.elements.q.value);
+    for (const row of rows) {
+      const isFound = holds(row, otherWords.get(row.dataset.kind) ?? wanted);
+      row.hidden = !(isFound && selects.every((select) => isIn(row, select)));
+    }
     for (const group of document.querySelectorAll("[data-group]")) {
       group.hidden = !group.querySelector("[data-words]:not([hidden])");
     }

@@ -67,6 +67,11 @@ def test_a_resident_reads_and_searches_the_exported_site(ward, site):
     expect(page.get_by_role("article")).to_contain_text("税")
     page.goto(f"{top}search/index.html?q=議事録")
     expect(page.get_by_role("heading", level=2)).to_have_text(["審議会の会議要録"])
+    for folder in ("search", "incidents"):
+        for word in ("漏えい", "流出", "事故", "個人情報の漏洩"):
+            page.goto(f"{top}{folder}/index.html?q={word}")
+            incidents = page.locator("[data-kind=incidents]:visible")
+            expect(incidents).to_have_count(files["incidents/index.html"].count(b"data-words"))
 
     page.goto(f"{top}files/index.html")
     section = page.locator("li[data-words]").first.get_attribute("data-department")

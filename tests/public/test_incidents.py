@@ -6,15 +6,18 @@ from datetime import date, timedelta
 import pytest
 from django.urls import reverse
 from django.utils import timezone
+from lxml import html
 
 from bench.timing import statements
 from common.tables.reading import read_table
+from file_register.services import correct_file_entry
 from history.writing import SYSTEM
 from incidents.cases.services.reporting import accept_incident, cancel_incident
 from incidents.models import PublicationPolicy, YearlyTable
 from incidents.publication.services.publishing import decide_publication
 from incidents.publication.services.yearly_tables import edit_yearly_table
 from search import writing
+from tests.file_register import factories as files
 from tests.incidents.factories import edited, reported
 from tests.organization.factories import DepartmentFactory
 from tests.printing.papers import fold, text_of
@@ -172,3 +175,34 @@ def test_an_issued_table_is_read_and_taken_as_files_and_one_not_issued_is_not(cl
     assert read_table("a.csv", csv.content).rows[0].cells[5:] == ["2名分", "確認不足", "国保年金課"]
     assert json.loads(data.content)["rows"] == YearlyTable.objects.get().printed["rows"]
     assert "通知を別の世帯に送付" in fold(text_of(pdf.content))
+
+
+@pytest.mark.both_engines
+def test_a_residents_word_for_a_leak_finds_every_published_incident_and_other_words_narrow_it(client):
+    letter = published()
+    mail = published(public_summary="メールの宛先を表示して送信")
+    published(way="")
+
+    def found(text):
+        return [hit.url for hit in client.get(reverse("public_search"), {"q": text}).context["page"].rows]
+
+    for text in ["漏えい", "流出", "事故", "漏洩", "個人情報の漏えい事故", "個人情報　流出", "情報が漏れた"]:
+        assert found(text) == [address(mail), address(letter)], text
+    assert found("メールの流出") == found("事故 ﾒｰﾙ") == [address(mail)]
+    assert found("交通事故") == found("個人情報") == []
+    assert len(names(client, "?q=漏えい")) == 2
+
+
+def test_the_changes_of_one_cause_are_one_line_of_the_news_and_bury_nothing(client):
+    incident = published()
+    department = DepartmentFactory()
+    day = date(2025, 4, 1)
+    for number in range(10):
+        version = files.published(files.registered_file(department, name=f"台帳{number}")).version
+        files.changed_file(version, day, request_office="西庁舎の窓口")
+        correct_file_entry(version.file, on=day, actor=SYSTEM)
+    lines = html.fromstring(client.get(reverse("public_front")).text).xpath("//aside//li")
+    assert [line.findtext(".//strong") for line in lines] == ["修正"] + ["公表"] * 7
+    assert "10件" in lines[0].text_content()
+    assert len(set(lines[0].xpath(".//@href"))) == 10
+    assert lines[1].xpath(".//@href") == [address(incident)]

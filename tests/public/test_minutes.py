@@ -1,9 +1,13 @@
 """公開した会議要録: the full text for everybody, nothing before its publication, nothing of a closed item."""
 
+from functools import partial
+
 import pytest
+from django.db.models.signals import post_init
 from django.urls import reverse
 from lxml import html
 
+from bench.timing import statements
 from councils.agenda.services.agenda import edit_agenda_item
 from councils.minutes.services.minutes import (
     ClosedMeeting,
@@ -14,12 +18,14 @@ from councils.minutes.services.minutes import (
     settle_minutes,
 )
 from councils.minutes.services.utterances import add_utterance
-from councils.models import Minutes
+from councils.models import Minutes, Utterance
 from history.writing import SYSTEM
 from organization.models import Role
 from organization.services import choose_modules, name_ward
+from public import searching
 from search import writing
 from tests.councils.sittings import adjourned, sitting, told
+from tests.ending import end_transaction
 from tests.organization.factories import person
 from tests.printing.papers import text_of
 from tests.seeds import seed_layouts
@@ -146,3 +152,28 @@ def test_an_agenda_item_links_to_where_it_begins(client, meeting):
     root = html.fromstring(client.get(address(minutes)).text)
     (link,) = root.xpath("//section[@aria-labelledby='items']//a[contains(., $title)]/@href", title=item.title)
     assert len(root.xpath("//dt[@id=$place]", place=link.removeprefix("#"))) == 1
+
+
+def test_a_search_reads_the_texts_of_no_more_minutes_as_the_years_go_by(client, meeting, monkeypatch):
+    monkeypatch.setattr(searching, "QUOTED_MINUTES", 1)
+    loaded = []
+
+    def note(instance, **signal):
+        loaded.append(instance)
+
+    def cost():
+        end_transaction()
+        found(client, "住所")
+        loaded.clear()
+        post_init.connect(note, sender=Utterance)
+        queries = [statements(partial(found, client, text)) for text in ("住所", "議事録", "住所の議事録")]
+        post_init.disconnect(note, sender=Utterance)
+        return queries, len(loaded)
+
+    publish_minutes(settled(meeting), actor=SYSTEM)
+    few = cost()
+    for _ in range(2):
+        publish_minutes(settled(sitting(members=1)), actor=SYSTEM)
+    assert cost() == few
+    assert len(found(client, "住所")) == 3
+    assert "<mark>住所</mark>" in client.get(reverse("public_search"), {"q": "住所", "kind": "minutes", "page": 3}).text

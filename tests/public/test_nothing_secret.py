@@ -309,13 +309,14 @@ def addresses(scene):
 
 def readable(answer):
     """What a person can read of an answer: the text of a PDF, else the content and the headers."""
+    content = answer.getvalue()
     if answer["Content-Type"] == "application/pdf":
-        run = subprocess.run(["pdftotext", "-raw", "-", "-"], input=answer.content, capture_output=True, check=True)
+        run = subprocess.run(["pdftotext", "-raw", "-", "-"], input=content, capture_output=True, check=True)
         return re.sub(r"\s", "", run.stdout.decode()) + repr(answer.headers)
-    if answer.content.startswith(b"PK"):
-        with ZipFile(BytesIO(answer.content)) as word:
+    if content.startswith(b"PK"):
+        with ZipFile(BytesIO(content)) as word:
             return "".join(word.read(name).decode() for name in word.namelist() if name.endswith(".xml"))
-    return answer.content.decode("utf-8-sig") + repr(answer.headers)
+    return content.decode("utf-8-sig") + repr(answer.headers)
 
 
 def walk(client, scene):
@@ -383,6 +384,10 @@ def test_the_same_holds_for_every_file_of_the_export(scene, settings, tmp_path):
     assert scene.marks.public - seen(scene.marks.public, read).keys() - set(former) == set()
     addresses = {"/public/" + name.removesuffix("index.html") for name in read if not name.startswith(NOT_PAGES)}
     assert {resolve(address.replace("-as-issued", "")).url_name for address in addresses} == PUBLISHED
+    attached = {name.removeprefix("attachments/") for name in read if name.startswith("attachments/")}
+    for kind in ("council-", "reports-", "incident-tables-", "incidents.", "assessments-", "assessments.", "requests-"):
+        assert any(name.startswith(kind) for name in attached), kind
+    assert [name for name in attached if name not in read["attachments/contents.xlsx"]] == []
 
 
 def test_the_walk_sees_what_a_policy_opens(scene):

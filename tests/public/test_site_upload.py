@@ -7,7 +7,8 @@ from django.urls import reverse
 from django.utils import timezone
 
 from common import publication
-from file_register.services import correct_file_entry, remove_file_entry
+from councils.minutes.services.minutes_corrections import republish_minutes
+from file_register.services import correct_file_entry, correct_personal_file, remove_file_entry
 from history.errors import DomainError
 from history.writing import SYSTEM
 from organization.models import Role, Ward
@@ -15,7 +16,10 @@ from organization.permissions import RULES
 from organization.permissions.public import AFFECTING_THE_SITE
 from public.models import PublicPolicy
 from public.site import changes, services
+from registry.corrections import correct_activity
 from reports.facts import facts_of
+from tests.councils.minutes import FIRST, corrected, published_minutes
+from tests.councils.sittings import sitting
 from tests.ending import end_transaction
 from tests.file_register.factories import changed_file, counted, published, registered_file
 from tests.home.dashboards import tasks
@@ -27,7 +31,7 @@ from tests.registry.factories import activity_draft, registered_activity
 from tests.reverses.running import clock
 from tests.visiting import Visitor, words_of
 from tests.wards import shared
-from tests.writes import refused
+from tests.writes import refused, rolled_back
 
 pytestmark = pytest.mark.django_db
 LATER = date(2024, 4, 1)
@@ -160,3 +164,27 @@ def test_the_report_counts_the_files_that_residents_could_read_at_the_end_of_its
     assert (count(), count(2028)) == (1, 2)
     publishing_by(publication.SERVER)
     assert (count(), count(2028)) == (1, 3)
+
+
+@pytest.mark.both_engines
+def test_a_correction_that_takes_words_out_is_as_urgent_as_a_withdrawal(office):
+    public_policy()
+    department = DepartmentFactory()
+    activity = registered_activity(department, purpose=FIRST)
+    file = published(registered_file(department, purpose=FIRST)).version
+    minutes = published_minutes(sitting(members=1))
+    publishing_by("files")
+    put_up()
+    end_transaction()
+    for text, is_urgent in [("話です。", True), ("ある項目についての話です。", True), ("現住所と氏名の話です", False)]:
+        with rolled_back():
+            given = {"values": {"purpose": text}, "reason": "誤記", "actor": SYSTEM}
+            correct_activity(activity, lock=activity.lock, **given)
+            correct_personal_file(file, lock=file.lock, **given)
+            correct_file_entry(file.file, on=LATER, actor=SYSTEM)
+            republish_minutes(corrected(minutes, text), note="発言を訂正しました。", actor=SYSTEM)
+            assert [(kind, urgent) for kind, _, urgent in pending()] == [("changed", is_urgent)] * 3, text
+    changed_file(file, LATER, purpose="話です。")
+    correct_file_entry(file.file, on=LATER, actor=SYSTEM)
+    (task,) = tasks(office, "site_update")
+    assert task.state[1] == "至急"

@@ -39,6 +39,11 @@ def last_day_text(valid_to: date | None) -> str:
     return format_date(valid_to - _DAY) if valid_to else ""
 
 
+def short_last_day(valid_to: date | None) -> str:
+    """Return the last day as a list writes it: R4.3.31."""
+    return format_date(valid_to - _DAY, "short") if valid_to else ""
+
+
 class _LastDayInput(forms.TextInput):
     def value_from_datadict(self, data: Mapping[str, Any], files: object, name: str) -> str | None:
         if STORED not in data:

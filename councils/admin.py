@@ -1,9 +1,13 @@
 """審議会 in the admin: read-only."""
 
 from django.contrib import admin
+from django.db.models import Q, QuerySet
 
 from councils.meetings.views.meetings import MeetingListView
-from councils.models import Appointment, Meeting, Member, Minutes
+from councils.models import AgendaItem, Appointment, Meeting, Member, Minutes
+from incidents.models import Incident
+from organization.admin_filters import SectionFilter
+from records.models import Proposal
 from web.list_admin import ListAdmin
 from web.register_admin import RegisterAdminMixin
 
@@ -14,6 +18,7 @@ class MemberAdmin(RegisterAdminMixin, ListAdmin):
 
     register, lookup = "members", "member"
     list_display = ["surname", "given_name", "distinction", "body"]
+    staff_page = ("view_member", "pk")
 
 
 @admin.register(Appointment)
@@ -24,6 +29,7 @@ class AppointmentAdmin(RegisterAdminMixin, ListAdmin):
     list_display = ["member", "term", "category", "starts_on", "ends_on"]
     list_select_related = ["member", "term__body"]
     search_fields = ["member__surname", "member__given_name"]
+    staff_page = ("view_member", "member_id")
 
 
 @admin.register(Meeting)
@@ -32,8 +38,11 @@ class MeetingAdmin(RegisterAdminMixin, ListAdmin):
 
     sheet, print_route = "agenda", "print_agenda"
     columns = MeetingListView.columns
-    list_filter = ["status", "body"]
+    list_filter = [SectionFilter, "status", "body"]
     list_select_related = ["body", "term"]
+
+    def rows_of(self, departments: set[int]) -> Q:
+        return Q(items__in=_items_of(departments))
 
 
 @admin.register(Minutes)
@@ -42,4 +51,14 @@ class MinutesAdmin(RegisterAdminMixin, ListAdmin):
 
     sheet, print_route = "minutes", "print_minutes"
     list_display = ["title", "status", "settled_on", "published_on"]
-    list_filter = ["status"]
+    list_filter = [SectionFilter, "status"]
+
+    def rows_of(self, departments: set[int]) -> Q:
+        return Q(meeting__items__in=_items_of(departments))
+
+
+def _items_of(departments: set[int]) -> QuerySet[AgendaItem]:
+    """Return the agenda items about the departments' proposals and incidents."""
+    proposals = Proposal.objects.filter(Proposal.owned_by(departments))
+    incidents = Incident.objects.filter(Incident.owned_by(departments))
+    return AgendaItem.objects.filter(Q(proposal__in=proposals) | Q(incident__in=incidents), is_removed=False)

@@ -1,5 +1,6 @@
 """事故 in the admin: the cases are read-only."""
 
+from dataclasses import replace
 from typing import Any
 
 from django import forms
@@ -42,7 +43,10 @@ class IncidentAdmin(RegisterAdminMixin, ListAdmin):
     """事故."""
 
     register, print_route = "incidents", "print_statement"
-    columns, list_display = [TITLE_COLUMN, KIND_COLUMN, OCCURRED_COLUMN], ["department", "status"]
+    paper_paths = ["statements", "joint_releases__statement"]
+    columns = [TITLE_COLUMN, KIND_COLUMN, replace(OCCURRED_COLUMN, value="occurred_on")]
+    list_display = ["department", "status"]
+    list_filter = ["status", "kind"]
     list_select_related = ["kind", "department__parent"]
     search_fields = ["summary", "department__name", "partner__name"]
     sections, rest = [("事故の概要", ReportIncidentForm.field_order), *IncidentForm.SECTIONS], "対応・公表"

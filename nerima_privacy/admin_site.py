@@ -11,6 +11,17 @@ from django.urls import reverse
 
 from organization import modules, rules
 
+_MAIN_TABLES = [
+    "registry.ActivityVersion",
+    "file_register.PersonalFileVersion",
+    "records.OutsourcingVersion",
+    "records.LinkageVersion",
+    "records.OutOfPurposeUseVersion",
+    "records.ProvisionVersion",
+    "councils.Meeting",
+    "incidents.Incident",
+]
+
 
 class WardAdminSite(admin.AdminSite):
     """Reference data for administrators and the office; registers are read-only here."""
@@ -25,8 +36,10 @@ class WardAdminSite(admin.AdminSite):
         return request.user.is_authenticated and rules.may(request.user, "admin")
 
     def get_app_list(self, request: HttpRequest, app_label: str | None = None) -> list[dict[str, Any]]:
-        """An app that is named after a module that is off goes by the tables that are left."""
+        """The main tables come first. An app named after a module that is off goes by the tables that are left."""
         found = super().get_app_list(request, app_label)
+        if app_label is None:
+            found = _main_tables_first(found)
         for app in (one for one in found if modules.words_off_in(one["name"])):
             app["name"] = "、".join(str(table["name"]) for table in app["models"])
         return found
@@ -36,3 +49,12 @@ class WardAdminSite(admin.AdminSite):
         if self.has_permission(request):
             return redirect("admin:index")
         return redirect_to_login(request.GET.get(REDIRECT_FIELD_NAME) or reverse("admin:index"))
+
+
+def _main_tables_first(apps: list[dict[str, Any]]) -> list[dict[str, Any]]:
+    tables = {table["model"]._meta.label: table for app in apps for table in app["models"]}
+    main_tables = [tables[label] for label in _MAIN_TABLES if label in tables]
+    for app in apps:
+        app["models"] = [table for table in app["models"] if table not in main_tables]
+    main = {"name": "主な台帳", "app_label": "main", "models": main_tables}
+    return [app for app in [main, *apps] if app["models"]]

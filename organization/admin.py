@@ -82,6 +82,7 @@ class DepartmentAdmin(OrganizationAdmin):
 
     list_display = ["named", "kind", "parent", "head_title", "valid_from", "valid_to"]
     list_filter = ["kind"]
+    staff_page = ("view_department", "pk")
     list_select_related = ["parent__parent"]
     ordering = ["parent__name", "name"]
     search_fields = ["name"]
@@ -124,6 +125,7 @@ class UserAdmin(OrganizationAdmin):
     """利用者."""
 
     form = UserForm
+    department_path = "assignments__department"
     list_display = ["username", "name", "is_active", "sign_in_method", "directory_state"]
     search_fields = ["username", "name"]
 
@@ -167,6 +169,7 @@ class AssignmentAdmin(OrganizationAdmin):
     """担当."""
 
     form = AssignmentForm
+    department_path = "department"
     list_display = ["user", "department", "role", "valid_from", "valid_to", "stands_in_for"]
     list_filter = ["role"]
     list_select_related = ["user", "department__parent", "stands_in_for"]

@@ -9,17 +9,20 @@ from django import forms
 from django.contrib import admin
 from django.contrib.admin.utils import unquote
 from django.contrib.admin.widgets import AdminTextInputWidget
-from django.db.models import DateField, Model, QuerySet
+from django.db.models import DateField, Model, Q, QuerySet
 from django.http import HttpRequest
 from django.utils.text import smart_split
 
 from common.formfields import WholeDateField
 from common.forms import take_texts_as_seen
-from common.last_days import LastDayForm, last_day_label, last_day_text
+from common.last_days import LastDayForm, last_day_label, short_last_day
 from common.limits import limit_texts
+from common.templatetags.wording import wareki_dense
 from common.text import spellings
 from history import changes
 from organization import modules, rules
+from organization.admin_filters import SectionFilter
+from organization.admin_links import RowLinksAdmin
 from organization.module_fields import hide_settings
 
 _MOST_WORDS = 50  # each is a condition, and SQLite limits the depth of an expression
@@ -52,12 +55,17 @@ class _WithLimits(LastDayForm, forms.ModelForm):
         super().full_clean()
 
 
-class ReadOnlyAdmin(admin.ModelAdmin):
+class ReadOnlyAdmin(RowLinksAdmin):
     """登録簿: changed only on the application's own pages, and shown as there.
 
     A table with a line "view_…" in the permission table shows the rows that the line grants; reference data have no
     such line and are shown to whoever may open the admin.
+
+    department_path  from a row to its 課, for the filter; a model with `owned_by` needs none
     """
+
+    department_path = ""
+    view_on_site = False  # 職員画面 takes its place
 
     @property
     def view_action(self) -> str:
@@ -85,6 +93,36 @@ class ReadOnlyAdmin(admin.ModelAdmin):
         for word in words:
             found = found.filter(pk__in=reduce(or_, (search(one)[0] for one in spellings(word))).values("pk"))
         return found, False
+
+    def get_list_display(self, request: HttpRequest) -> list[Any]:
+        return [*self.get_cells(), "row_links"]
+
+    def get_cells(self) -> list[Any]:
+        """Return the list's columns before its links."""
+        return list(self.list_display)
+
+    def get_list_filter(self, request: HttpRequest) -> list[Any]:
+        if self.department_path or hasattr(self.model, "owned_by"):
+            return [SectionFilter, *self.list_filter]
+        return list(self.list_filter)
+
+    def rows_of(self, departments: set[int]) -> Q:
+        """Return the condition of the filter by 課."""
+        if self.department_path:
+            return Q((f"{self.department_path}__in", departments))
+        return self.model.owned_by(departments)
+
+    def render_change_form(self, request: Any, context: dict[str, Any], *args: Any, **kwargs: Any) -> Any:
+        if row := kwargs.get("obj"):
+            context["staff_url"] = self.get_staff_url(request.user, row)
+        return super().render_change_form(request, context, *args, **kwargs)
+
+    def list_cell(self, name: str) -> Callable[[Model], str]:
+        """Return `field_cell`, but with a day in the short form of the staff's lists."""
+        field: Any = self.opts.get_field(name)
+        if field.get_internal_type() == "DateField":
+            return text_cell(field.verbose_name, lambda row: wareki_dense(getattr(row, name)), name)
+        return self.field_cell(name)
 
     def field_cell(self, name: str) -> Callable[[Model], str]:
         """The text that the trail shows: in 和暦, and no link."""
@@ -125,11 +163,11 @@ class ReferenceAdmin(ReadOnlyAdmin):
     action = "edit_reference"
     formfield_overrides = {DateField: {"form_class": WholeDateField, "widget": AdminTextInputWidget}}
 
-    def get_list_display(self, request: HttpRequest) -> list[Any]:
+    def get_cells(self) -> list[Any]:
         """With the period in 和暦."""
-        last_day = text_cell(last_day_label(self.model), lambda row: last_day_text(row.valid_to), "valid_to")
+        last_day = text_cell(last_day_label(self.model), lambda row: short_last_day(row.valid_to), "valid_to")
         cells = [last_day if name == "valid_to" else name for name in self.list_display]
-        return [self.field_cell(cell) if cell == "valid_from" else cell for cell in cells]
+        return [self.list_cell(cell) if cell == "valid_from" else cell for cell in cells]
 
     def has_add_permission(self, request: HttpRequest, obj: Model | None = None) -> bool:
         """By the table."""

@@ -3,8 +3,10 @@
 from typing import Any
 
 from django.contrib import admin
+from django.db.models import Q, QuerySet
 from django.urls import reverse
 
+from organization.admin_filters import SectionFilter
 from records.contracts.views.partners import PartnerListView
 from records.importing.registration import RECORD_RESOURCES
 from records.models import (
@@ -17,7 +19,9 @@ from records.models import (
 from records.proposals.views.lists import ProposalListView
 from records.register.views.record_columns import COLUMNS
 from records.sheets.forms.folding import BUSINESS
+from records.sheets.kinds import LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, PROVISION, RecordKind
 from records.sheets.registration import BATCHES
+from records.surveys import sheets as survey_sheets
 from records.surveys.views.surveys import SurveyListView
 from web.list_admin import ListAdmin
 from web.register_admin import RegisterAdminMixin
@@ -57,6 +61,30 @@ class PartnerAdmin(RegisterAdminMixin, ListAdmin):
     """相手方."""
 
     register, columns, list_select_related = "partners", PartnerListView.columns, ["successor"]
+    list_filter = [SectionFilter]
+
+    def rows_of(self, departments: set[int]) -> Q:
+        condition = Q()
+        for record_kind in (OUTSOURCING, LINKAGE, PROVISION):
+            condition |= Q(pk__in=_records_of(record_kind, departments).values("partner"))
+        return condition
+
+
+@admin.register(Precedent)
+class PrecedentAdmin(ListAdmin):
+    list_display = ["providing_name", "using_name", "criterion", "added_on"]
+    list_filter = [SectionFilter]
+    staff_page = ("criterion_list",)
+
+    def rows_of(self, departments: set[int]) -> Q:
+        uses = _records_of(OUT_OF_PURPOSE, departments).values("use")
+        provisions = _records_of(PROVISION, departments).values("provision")
+        return Q(use__in=uses) | Q(provision__in=provisions)
+
+
+def _records_of(record_kind: RecordKind, departments: set[int]) -> QuerySet:
+    """Return the departments' records without their drafts, which not every user of the admin may see."""
+    return record_kind.model.objects.filter(record_kind.model.owned_by(departments), valid_from__isnull=False)
 
 
 admin.site.register(
@@ -67,12 +95,15 @@ admin.site.register(
     list_select_related=["department__parent", "transferred_to__parent"],
     search_fields=["department__name"],
 )
-admin.site.register(Precedent, ListAdmin, list_display=["providing_name", "using_name", "criterion", "added_on"])
-admin.site.register(Survey, ListAdmin, columns=SurveyListView.columns, list_filter=["status"])
 admin.site.register(
-    SurveySheet,
-    ListAdmin,
-    list_display=["survey", "department", "status", "submitted_on"],
-    list_filter=["status"],
-    search_fields=["department__name"],
+    Survey, ListAdmin, columns=SurveyListView.columns, list_filter=["status"], department_path="sheets__department"
 )
+
+
+@admin.register(SurveySheet)
+class SurveySheetAdmin(RegisterAdminMixin, ListAdmin):
+    sheet = survey_sheets.CODE
+    print_route = "print_survey_sheet"
+    list_display = ["survey", "department", "status", "submitted_on"]
+    list_filter = ["status"]
+    search_fields = ["department__name"]

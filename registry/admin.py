@@ -10,7 +10,7 @@ from registry.models import Activity, ActivityScan, ActivityVersion, CollectingF
 from registry.services import EDITABLE
 from registry.sheets import BATCH
 from web.columns import Column
-from web.list_admin import ListAdmin
+from web.list_admin import ListAdmin, VersionAdmin
 from web.register_admin import RegisterAdminMixin
 
 
@@ -22,6 +22,8 @@ class ActivityAdmin(RegisterAdminMixin, ListAdmin):
     named_by = ActivityVersion.objects.filter(activity=OuterRef("pk"))
     columns, list_display = [Column("業務の名称", "row_name")], ["number"]
     search_fields = ["versions__name"]
+    staff_page = ("view_activity", "pk")
+    paper_paths = ["versions"]
 
     def get_printable(self, user: Any, rows: QuerySet) -> QuerySet:
         """The newest registered version of each."""
@@ -29,7 +31,7 @@ class ActivityAdmin(RegisterAdminMixin, ListAdmin):
 
 
 @admin.register(ActivityVersion)
-class ActivityVersionAdmin(RegisterAdminMixin, CustomFieldsAdmin):
+class ActivityVersionAdmin(RegisterAdminMixin, CustomFieldsAdmin, VersionAdmin):
     """業務登録."""
 
     register, batch, print_route = "registry", BATCH, BATCH.action
@@ -37,12 +39,14 @@ class ActivityVersionAdmin(RegisterAdminMixin, CustomFieldsAdmin):
     list_filter = ["status"]
     search_fields = ["activity__number", "department__name"]
     sections = [("業務登録票", ["department", *EDITABLE])]
+    staff_page = ("view_activity", "activity_id")
 
 
 admin.site.register(
     ActivityScan,
     ListAdmin,
     view_action="view_activityversion",  # the same people, by the version that it hangs on
+    staff_page=("view_activity", "version.activity_id"),
     list_display=["title", "version", "file", "is_removed"],
     list_filter=["is_removed"],
 )
@@ -52,4 +56,5 @@ admin.site.register(
     list_display=["name", "edition", "version", "is_removed"],
     list_filter=["is_removed"],
     search_fields=["version__name"],
+    staff_page=("view_activity", "version.activity_id"),
 )

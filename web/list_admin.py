@@ -8,11 +8,13 @@ from django.contrib.admin.utils import NotRelationField, get_fields_from_path
 from django.core.exceptions import FieldDoesNotExist
 from django.db.models import CharField, F, Field, Model, QuerySet, Subquery, TextField
 from django.http import HttpRequest
+from django.utils import timezone
 
 from common import wareki
 from history.changes import UNREAD_FIELDS
 from history.versions import in_force_on
 from organization.admin_base import ReadOnlyAdmin, text_cell
+from organization.models import User
 from web.columns import Column
 
 _INTERNAL = {*UNREAD_FIELDS, "position", "answers", "lowest", "highest", "moved", "agenda_lock", "series"}
@@ -39,9 +41,9 @@ class ListAdmin(ReadOnlyAdmin):
         newest = self.named_by.order_by(F("valid_from").desc(nulls_last=True), "-pk")
         return rows.annotate(row_name=Subquery(newest.values("name")[:1]))
 
-    def get_list_display(self, request: HttpRequest) -> list[Any]:
+    def get_cells(self) -> list[Any]:
         cells = [column_cell(self.model, one) for one in self._columns]
-        return [*cells, *(self.field_cell(name) for name in self.list_display)]
+        return [*cells, *(self.list_cell(name) for name in self.list_display)]
 
     def get_list_select_related(self, request: HttpRequest) -> bool | list[str] | tuple[str, ...]:
         shown = [name for name in self.list_display if self.opts.get_field(name).is_relation]
@@ -75,6 +77,17 @@ class ListAdmin(ReadOnlyAdmin):
     def _columns(self) -> Iterable[Column]:
         stored = [one for one in self.columns[1:] if not one.is_extra and (one.expression or _path(one))]
         return [*self.columns[:1], *stored]
+
+
+class VersionAdmin(ListAdmin):
+    """The staff page of an activity or a file shows the version of one day, so the link names the version's own."""
+
+    def get_staff_url(self, user: User, row: Model) -> str:
+        url = super().get_staff_url(user, row)
+        first_day = row.serializable_value("valid_from")
+        if url and first_day and (row.serializable_value("valid_to") or first_day > timezone.localdate()):
+            return f"{url}?as_of={first_day.isoformat()}"
+        return url
 
 
 def column_cell(model: type[Model], column: Column) -> Callable[[Model], str]:

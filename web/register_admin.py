@@ -1,12 +1,14 @@
 """What a register's admin shares with its staff pages: printing, export, and the way to the import."""
 
+from collections import defaultdict
+from collections.abc import Sequence
 from copy import copy
 from typing import Any
 
 from django.contrib import admin, messages
 from django.contrib.admin.options import IncorrectLookupParameters
 from django.core.exceptions import PermissionDenied
-from django.db.models import QuerySet
+from django.db.models import Model, Q, QuerySet
 from django.http import HttpResponse
 from django.urls import reverse
 from django.utils import timezone
@@ -19,6 +21,8 @@ from exchange.exports import whole
 from exchange.services import may_import
 from history.errors import DomainError
 from organization import rules
+from organization.admin_links import Link
+from organization.models import User
 from printing import imprint, joining, output, sheets
 from web.batches import print_rows
 
@@ -29,11 +33,13 @@ class RegisterAdminMixin(admin.ModelAdmin):  # type: ignore[type-arg]
     register     the code in exchange.registers; empty for a table without export and import
     lookup       from the register's rows to this table's, where they differ
     print_route  the staff page that prints one row, and so the permission; empty for a table without a sheet
+    paper_paths  from this table's rows to those of `get_printable`
     batch        prints many rows as the staff's list does; else each row's `sheet` is printed, or taken as it was kept
     """
 
     register = print_route = sheet = ""
     lookup = "pk"
+    paper_paths = ["pk"]
     batch: Batch | None = None
     actions = ["print_sheets"]
     change_list_template = "admin/register_change_list.html"
@@ -54,6 +60,20 @@ class RegisterAdminMixin(admin.ModelAdmin):  # type: ignore[type-arg]
     def get_print_link(self, row: Any) -> tuple[str, str]:
         """Label and URL."""
         return "様式を印刷", reverse(self.print_route, args=[row.pk])
+
+    def get_print_links(self, user: User, rows: Sequence[Model]) -> dict[int, list[Link]]:
+        if not self.print_route or not rules.may(user, self.print_route):
+            return {}
+        listed = self.model.objects.filter(pk__in=[row.pk for row in rows])
+        printable = self.get_printable(user, listed).prefetch_related(None)
+        links = {paper.pk: self.get_print_link(paper) for paper in printable}
+        pairs: set[tuple[int, int]] = set()
+        for path in self.paper_paths:
+            pairs.update(listed.filter(Q((f"{path}__in", list(links)))).values_list("pk", path))
+        by_row = defaultdict(list)
+        for row_pk, paper_pk in sorted(pairs):
+            by_row[row_pk].append(links[paper_pk])
+        return by_row
 
     @admin.action(description="様式を印刷", permissions=["print"])
     def print_sheets(self, request: Any, rows: QuerySet[Any]) -> HttpResponse | None:
@@ -87,8 +107,7 @@ class RegisterAdminMixin(admin.ModelAdmin):  # type: ignore[type-arg]
     def render_change_form(self, request: Any, context: dict[str, Any], *args: Any, **kwargs: Any) -> HttpResponse:
         """With links to the staff pages that print this row."""
         if (row := kwargs.get("obj")) is not None and self.has_print_permission(request):
-            printable = self.get_printable(request.user, self.get_queryset(request).filter(pk=row.pk))
-            context["print_links"] = [self.get_print_link(one) for one in printable]
+            context["print_links"] = self.get_print_links(request.user, [row]).get(row.pk, [])
         return super().render_change_form(request, context, *args, **kwargs)
 
     # Export and import

@@ -1,6 +1,6 @@
 """The admin of each master that has none of its own, from the master's declaration."""
 
-from typing import Any
+from typing import Any, cast
 
 from django.contrib import admin
 from django.db.models import QuerySet
@@ -27,7 +27,7 @@ class MasterAdmin(ReferenceAdmin):
     def get_queryset(self, request: SignedInRequest) -> QuerySet:  # type: ignore[override]
         return visible_rows(self.master, request.user)
 
-    def get_list_display(self, request: object) -> list[Any]:
+    def get_cells(self) -> list[Any]:
         columns = columns_of(self.master, timezone.localdate(), may_edit=False)
         return [column_cell(self.model, column) for column in columns if not column.is_extra]
 
@@ -38,3 +38,5 @@ def register_masters() -> None:
         if one.model._meta.model_name not in _LEFT_OUT and not admin.site.is_registered(one.model):
             options = {"form": one.form, "action": one.action, "list_filter": one.filters, "search_fields": one.search}
             admin.site.register(one.model, MasterAdmin, master=one, **options)
+        if admin.site.is_registered(one.model):
+            cast(ReferenceAdmin, admin.site.get_model_admin(one.model)).master_code = one.code

@@ -104,7 +104,7 @@ def test_contracts_of_one_activity_are_told_apart_and_found_by_what_the_list_sho
         for name, start in (("甲", "令和2年4月1日"), ("乙", "令和3年4月1日"))
     )
     client, url = sign_in(person(Role.ADMIN)), listing("outsourcingversion")
-    assert all(text in client.get(url).text for text in ("甲の委託", "乙社", "令和3年4月1日"))
+    assert all(text in client.get(url).text for text in ("甲の委託", "乙社", "R3.4.1"))
     for text, rows in (("乙社", [second]), ("甲の委託", [first]), ("R2.6.1", [first]), ("丙社", [])):
         assert list(client.get(url, {"q": text}).context["cl"].queryset) == rows, text
     for partner, typed in (("見本ＡＢ社", "見本AB社 委託"), ("見本CD社", '"見本ＣＤ社"')):
@@ -117,4 +117,4 @@ def test_contracts_of_one_activity_are_told_apart_and_found_by_what_the_list_sho
 
 def test_reference_data_are_listed_in_wareki(sign_in):
     shown = sign_in(person(Role.ADMIN)).get(reverse("admin:printing_sheetlayout_changelist")).text
-    assert ("令和5年4月1日" in shown, "2023年" in shown) == (True, False)
+    assert ("R5.4.1" in shown, "2023年" in shown) == (True, False)

@@ -1,10 +1,10 @@
-"""Every page: axe, narrow windows, large type, weight, calm, rows, security header; a fixture watches the console."""
+"""Every page: axe, narrow windows, legibility, print, weight, rows, security header; a fixture watches the console."""
 
 import gzip
 
 import pytest
 
-from tests.e2e import pages
+from tests.e2e import legibility, pages
 from tests.e2e.access import axe_findings, unspoken
 
 NARROW = [320, 683]  # 683: the ward's screen at 200 %
@@ -102,6 +102,9 @@ def test_axe_finds_nothing_narrow_windows_fit_it_is_light_rows_take_cells_the_he
         if page.name not in QUESTIONS:
             wrong += window.evaluate(ROWS_THAT_TAKE_NO_CELLS)
         wrong += axe_findings(window) + too_wide(window)
+        wrong += legibility.on_screen(window) + legibility.on_paper(window)
+        if page.address.startswith("/public/"):
+            wrong += legibility.on_a_phone(window)
         if wrong:
             found[page.address] = wrong
     assert found == {}

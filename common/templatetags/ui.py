@@ -43,12 +43,15 @@ NOTE_LOOKS = {"error": ("err", "ngc"), "warning": ("warn", "alert"), "success": 
 
 @register.filter
 def boxes_of(frame: Mapping[str, Any]) -> dict[str, Any]:
-    """`{% with boxes=list|boxes_of %}`: the boxes that fit beside the search of a list, and the less used ones."""
+    """`{% with boxes=list|boxes_of %}`: the boxes of a list that are in use, and the others, which are folded.
+
+    A list without a search or a day also shows its first box.
+    """
     boxes = frame.get("selects") or []
-    beside = 2 if frame.get("as_of") else 3
-    more = boxes[beside:]
-    is_open = any(chosen for box in more for *_, chosen in box["options"])
-    return {"first": boxes[:beside], "more": more, "is_open": is_open}
+    more = [box for box in boxes if not any(chosen for *_, chosen in box["options"])]
+    if not (frame.get("search") or frame.get("as_of")):
+        more = [box for box in more if box is not boxes[0]]
+    return {"first": [box for box in boxes if box not in more], "more": more}
 
 
 @register.simple_tag

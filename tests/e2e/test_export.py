@@ -13,7 +13,8 @@ from tests.registry.factories import registered_activity
 
 def choose(page, label):
     """Open the menu and take one of its files: the first of that name is 「一覧の項目」."""
-    page.locator("summary", has_text="出力").click()
+    page.get_by_text("条件・表示・出力").click()
+    page.locator(".menu > summary", has_text="出力").click()
     page.get_by_role("link", name=label).first.click()
 
 
@@ -39,7 +40,8 @@ def rows_shown(page):
 
 def test_the_menu_is_used_by_keyboard(officer):
     officer.goto("/activities/")
-    summary = officer.locator("summary", has_text="出力")
+    officer.get_by_text("条件・表示・出力").press("Enter")
+    summary = officer.locator(".menu > summary", has_text="出力")
     summary.focus()
     officer.keyboard.press("Enter")
     expect(officer.get_by_role("link", name="CSV（UTF-8）").first).to_be_visible()
@@ -59,7 +61,8 @@ def test_the_menu_is_used_by_keyboard(officer):
 def test_the_menu_opens_without_scripts_and_stays_on_a_narrow_screen(ward):
     page = ward.window("kokai-tanto", java_script_enabled=False, viewport={"width": 320, "height": 640})
     page.goto("/personal-files/")
-    page.locator("summary", has_text="出力").click()
+    page.get_by_text("条件・表示・出力").click()
+    page.locator(".menu > summary", has_text="出力").click()
     link = page.get_by_role("link", name="Excel（.xlsx）").first
     expect(link).to_be_visible()
     box = page.locator(".menu-box", has=link).bounding_box()

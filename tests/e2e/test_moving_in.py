@@ -258,6 +258,7 @@ def bring_in_the_registers(city, page):
     assert "見本印刷" in city.paper(page, "様式をPDF出力")
 
     page.goto("/council/members/")
+    page.get_by_text("その他の操作").click()
     press(page, "link", "名簿を取り込む")
     upload(page, city_files.members())
     confirm(page, 3)

@@ -92,7 +92,7 @@ def test_a_draft_is_withdrawn_and_leaves_nothing_in_the_list(ward, clerk):
     expect(clerk.get_by_role("main")).to_contain_text("登録されないまま取り下げられました")
     clerk.goto("/personal-files/?q=納税相談")
     expect(clerk.get_by_text("条件に該当する個人情報ファイルはありません")).to_be_visible()
-    clerk.get_by_role("group", name="絞込み").get_by_text("ほか").click()
+    clerk.get_by_text("条件・表示・出力").click()
     clerk.get_by_role("link", name=re.compile("^取下げ 1件")).click()
     expect(clerk.get_by_role("main").get_by_role("link", name=NAME)).to_be_visible()
     ward.settle()

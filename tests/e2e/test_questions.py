@@ -28,6 +28,7 @@ def ask(ward, label, conditions, *, tally="", **window):
     walk = Walk(ward.window("kokai-tanto", **window))
     page = walk.page
     open_from_the_menu(page, label)
+    page.get_by_text("条件・表示・出力").click()
     page.get_by_role("link", name="条件を追加").click()
     for column, value in conditions.items():
         page.locator("#picker").get_by_text(column, exact=True).first.click()
@@ -64,6 +65,7 @@ def test_the_four_questions(ward):
     page.locator(".cond a").first.click()
     expect(page.locator("#picker [open] summary")).to_be_focused()
     assert access.findings_of_a_new_state(page, with_tree=True) == []
+    page.get_by_text("条件・表示・出力").click()
     page.locator("summary", has_text="表示する項目").click()
     page.get_by_role("link", name="要配慮・実地検査等を表示").click()
     page.get_by_role("link", name="実地検査の期限").first.click()

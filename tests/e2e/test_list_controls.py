@@ -1,0 +1,24 @@
+"""A list shows its search, its day and its main button, and folds the rest without scripts."""
+
+from playwright.sync_api import expect
+
+from tests.e2e.leading import follow
+
+
+def test_rarer_controls_are_folded_and_a_condition_in_use_is_not(ward):
+    page = ward.window("kokai-tanto", java_script_enabled=False)
+    page.goto("/requests/")
+    controls = page.locator(".list-head, .list-controls").locator(":is(a, button, summary, select):visible")
+    assert [text.strip() for text in controls.all_inner_texts()] == [
+        "その他の操作",
+        "請求を受付",
+        "絞り込む",
+        "条件・表示・出力",
+    ]
+    page.get_by_label("基準日").fill("R6.4.1")
+    page.get_by_text("条件・表示・出力").click()
+    (status,) = page.locator("#list-status").select_option(index=1)
+    follow(page.get_by_role("button", name="絞り込む").last)
+    expect(page.locator("#list-status:visible")).to_have_value(status)
+    expect(page.get_by_label("基準日")).to_have_value("R6.4.1")
+    expect(page.locator("#list-department")).to_be_hidden()

@@ -275,7 +275,7 @@ class OpinionsToPublish(CouncilLetters):
     can_return = True  # it arrives with its issue, not with its draft
 
     def rows(self) -> QuerySet:
-        return letters.publishable().filter(publication=None)
+        return letters.to_publish()
 
 
 @register

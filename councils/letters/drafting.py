@@ -71,12 +71,12 @@ def facts_of(letter: CouncilLetter) -> list[Fact]:
     item = source_item(letter) or letter.item
     consultation = letter.consultation
     day = max(letter.paper_day, timezone.localdate())
-    chair = f"{consultation.body.name}　{chair_of(consultation.body, day)}"
+    chair = [consultation.body.name, chair_of(consultation.body, day)]
     head = signature(letter.organ, day)
     if letter.is_opinion:
-        words = {"addressee": head, "sender": chair, "title": item.title, **_opinion_words(letter, item)}
+        words = {"addressee": head, "sender": "　".join(chair), "title": item.title, **_opinion_words(letter, item)}
     else:
-        words = {"addressee": chair, "sender": head, "title": item.title, "question": item.title}
+        words = {"addressee": "\n".join(chair), "sender": head, "title": item.title, "question": item.title}
         words |= {"ground": consultation.ground, "presenter": item.presenter}
     words["consultation_number"] = str(consultation.number)
     labels = {field.name: str(field.verbose_name) for field in CouncilLetter._meta.fields}

@@ -59,7 +59,7 @@ class LetterForm(LockedForm):
     ground = text_box("諮問の根拠", 2, required=False, validators=[long_text])
     presenter = forms.CharField(label="担当課", max_length=200, required=False)
     course = text_box("審議の経過", required=False, validators=[long_text])
-    addressee = forms.CharField(label="宛名", max_length=250, help_text="敬称は、様式から入ります。")
+    addressee = text_box("宛名", 2, max_length=250, help_text="敬称は、様式から入ります。")
     sender = forms.CharField(label="発信者", max_length=250)
     has_seal = forms.BooleanField(label="公印を押す", required=False)
 

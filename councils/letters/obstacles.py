@@ -11,6 +11,8 @@ _NO_ITEM = "この諮問は、どの会議の次第にもありません。先�
 
 
 def to_drafting(item: AgendaItem, kind: str) -> str:
+    if item.is_removed:
+        return "この議題は、次第から削除されています。会議のページから、改めて操作してください。"
     if item.consultation is None:
         return "諮問番号がありません。先に、次第で付番してください。"
     if item.meeting.body.omits_letters:

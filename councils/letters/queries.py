@@ -70,6 +70,12 @@ def publishable() -> QuerySet[CouncilLetter]:
     return _fit_for_the_public().filter(pk__in=sent.values("row"), item__meeting__status=MeetingStatus.CLOSED)
 
 
+def to_publish() -> QuerySet[CouncilLetter]:
+    """Return those on which nobody has decided, and published ones whose upload the gate holds back again."""
+    letters = publishable().alias(clearance=clearance_of("upload__"))
+    return letters.filter(Q(publication=None) | Q(publication__withheld_reason="", clearance=HELD))
+
+
 def published() -> QuerySet:
     """Return what residents can read now, the newest first, each with the gate's `clearance` of its upload."""
     letters = _fit_for_the_public().filter(publication__withheld_reason="")

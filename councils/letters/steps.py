@@ -126,7 +126,7 @@ class MeetingLetters:
         self.letters = {(letter.consultation_id, letter.kind): letter for letter in shown}
         keys = [letter.pk for letter in self.issued]
         self.outdated = set(queries.outdated().filter(pk__in=keys))
-        self.to_publish = set(queries.publishable().filter(pk__in=keys, publication=None))
+        self.to_publish = set(queries.to_publish().filter(pk__in=keys))
 
     def steps(self, kind: LetterKind) -> list[Step]:
         steps = []

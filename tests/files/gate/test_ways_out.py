@@ -115,7 +115,7 @@ def as_an_opinion(meeting, office):
         (name,) = [name for name in archive.namelist() if name.endswith(f"{key}.pdf")]
         yield archive.read(name)
     gate.clear_file(inspection, clearance="", actor=office)
-    assert Client().get(url).status_code == 404
+    assert (Client().get(url).status_code, len(tasks(office, "opinions_to_publish"))) == (404, 1)
 
 
 WAYS_OUT = {OPINIONS: as_an_opinion, PAPERS: in_a_packet, PURPOSE: with_a_proposal, SHEET: on_the_public_pages}

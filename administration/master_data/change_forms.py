@@ -50,7 +50,7 @@ class ChangeForm(MasterForm):
         self.fields["effective_on"] = WholeDateField(
             label="変更日",
             widget=forms.TextInput(attrs=ECHO),
-            help_text="この日から適用します。前日までは、変更前の内容のままです。",
+            help_text="この日から、変更後の内容を適用します。",
         )
         if self.timeline.rows_after(self.timeline.shown.valid_from or date.min):
             choices = [("change", "同じ項目を変更する"), ("keep", "登録済みの内容のままにする")]

@@ -75,7 +75,7 @@ class WorkQueueView(JobListView):
     title = "全利用者の一括処理"
     caption = "待機中、処理中および失敗した処理"
     columns = [
-        Column("番号", lambda row: str(row.job.pk), "num", expression="pk"),
+        Column("番号", lambda row: str(row.job.pk), NUMBER, expression="pk"),
         Column("処理", lambda row: jobs.name_of(row.job), is_main=True),
         Column("依頼者", "job.owner.name"),
         Column("依頼", "job.created_at", "num"),

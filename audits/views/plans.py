@@ -15,6 +15,7 @@ from audits.services import planning as services
 from audits.views.base import LIST_PAGE, AuditFormView, audits_with_parts
 from common import fiscal_year
 from common.paging import ListPage
+from common.tables.figures import FigureText
 from organization import rules
 from web.columns import DATE, Column, state_column
 from web.editing import ActionView, ServiceFormView
@@ -27,7 +28,7 @@ def outcome_words(audit: Audit) -> str:
     """「なし」 or 「2件」 of a settled result; empty before it."""
     if audit.status != AuditStatus.SETTLED:
         return ""
-    return f"{len(audit.found)}件" if audit.found else "なし"
+    return FigureText(f"{len(audit.found)}件") if audit.found else "なし"
 
 
 def _released_state(audit: Audit) -> str:

@@ -10,6 +10,7 @@ from audits.forms.trainings import EditTrainingForm, RecordTrainingForm
 from audits.independence import same_work
 from audits.models import Training, TrainingKind
 from audits.services import trainings as services
+from common.tables.figures import FigureText
 from organization import rules
 from organization.models import Department
 from web.columns import DATE, Column, Kind, extra_column
@@ -31,7 +32,7 @@ class TrainingListView(ListView):
         Column("種別", "kind.name"),
         Column("実施日", "held_on", DATE),
         Column("対象", "whom"),
-        Column("参加した人数", "turnout", "nowrap"),
+        Column("参加した人数", "turnout", "nowrap", export_value=lambda row: FigureText(row.turnout)),
         extra_column("年度", "held_on", Kind.YEAR),
     ]
     department = "department"

@@ -6,7 +6,7 @@ from typing import NamedTuple
 # A spreadsheet keeps fifteen digits. 約100人 and 1,000人以上 are no exact figures.
 _EXACT = re.compile(
     r"(?P<digits>0|-?[1-9][0-9]{0,14}|-?[1-9][0-9]{0,2}(?:,[0-9]{3}){1,4})"
-    r"(?P<unit>(?:[件人名課回円枚日]|世帯|業務|事務|ファイル)?(?:（移行値）)?)"
+    r"(?P<unit>(?:[件人名課回円枚日通]|世帯|業務|事務|ファイル)?分?(?:（移行値）|（対象[0-9,]+人）)?)"
 )
 
 

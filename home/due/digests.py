@@ -11,7 +11,7 @@ from common.wareki import format_date
 from web.tasks import Calendar, Due
 from web.tasks.sources import MANY
 
-MOST_IN_A_FILE = 50  # of one category
+MOST_IN_A_FILE = 24  # of one category
 _MOST_LISTED = 50
 
 

@@ -5,6 +5,7 @@ from typing import NamedTuple
 
 from django.db.models import Exists, Model, QuerySet
 from django.urls import reverse
+from django.utils import timezone
 
 from common.regime import Regime
 from councils.models import Body
@@ -39,6 +40,11 @@ def _without(model: type[Model], **conditions: object) -> Callable[[], QuerySet]
     return lambda: User.objects.filter(~Exists(model._default_manager.filter(**conditions)))
 
 
+def _unconfirmed_terms() -> QuerySet:
+    """Leave out a period that a change has ended."""
+    return TermPolicy.objects.filter(regime=Regime.ACT, is_confirmed=False).exclude(valid_to__lte=timezone.localdate())
+
+
 _PEOPLE = ("users", "create_master", "edit_organization")
 _OFFICE_HEADS = Assignment.objects.filter(role=Role.HEAD, department__assignments__role=Role.OFFICE)
 _NO_HEAD = ApprovalPolicy.objects.filter(~Exists(_OFFICE_HEADS), mode=Mode.IN_APPLICATION)
@@ -47,7 +53,7 @@ SETTINGS = (
     Setting("決裁する課長", "担当課の課長を登録するまで、決裁を依頼できません。", "", _NO_HEAD.all, *_PEOPLE),
     Setting("監査の担当者", "監査の実施に必要です。", "audits", _without(Assignment, role=Role.AUDITOR), *_PEOPLE),
     Setting("開示等請求の期限", "延長の日数と根拠の条も照合します。未確認の日数は、法の上限で計算します。", "requests",
-            TermPolicy.objects.filter(regime=Regime.ACT, is_confirmed=False).all, "term-policies", "master_rows"),
+            _unconfirmed_terms, "term-policies", "master_rows"),
     Setting("手数料と写しの費用", "登録するまで、通知書に金額は入りません。", "requests",
             _without(FeeSchedule), "fee-schedules"),
     Setting("条例要配慮個人情報の定め", "確認するまで、漏えい等報告の要否は法の基準で判定します。", "incidents",

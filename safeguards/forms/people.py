@@ -11,7 +11,7 @@ from django.utils import timezone
 from assessments.models import AssessedWork
 from audits.forms.boxes import sections_today
 from common.last_days import LastDayForm
-from common.plausibility.codes import KnownCodes
+from common.plausibility.codes import shape_doubt
 from common.plausibility.kinds import Kind, doubt
 from common.rows import MOST_ROWS, Column, RowsFormField
 from common.tables.limits import MAX_BYTES
@@ -87,7 +87,7 @@ class DesignateForm(CaseForm):
         return given
 
     def ask_about_names(self) -> bool:
-        """Add a box for each doubtful name or number that the roster does not have yet; say whether one is unticked."""
+        """Add a box for each doubtful number and each doubtful new name; say whether one is unticked."""
         rows = self.cleaned_data["file"].rows if self.cleaned_data["file"] else ()
         names = ((line.cells.get("name", ""), line.place) for line in rows)
         asked = {name: f"{place}：{words}" for name, place in names if (words := doubt(name, Kind.PERSON))}
@@ -190,13 +190,10 @@ class TickAttendanceForm(StepForm):
 
 
 def _doubtful_numbers(lines: Sequence[Line]) -> list[tuple[str, str]]:
-    """Leave out a number that the roster has with its zeros, because the service stores that spelling."""
-    if not lines:
-        return []
-    known = KnownCodes(Designation.objects.standing().values_list("number", flat=True))
+    """Lost zeros raise no doubt here, because the roster compares numbers without them."""
     doubts = {}
     for line in lines:
         number = line.cells.get("number", "")
-        if not known.twin(number) and (words := known.doubt(number)):
+        if words := shape_doubt(number):
             doubts[number] = f"{line.place}：{words}"
     return list(doubts.items())

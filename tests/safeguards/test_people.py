@@ -84,11 +84,17 @@ def test_a_roster_loses_its_marks_and_total_and_asks_about_a_doubtful_name(ward)
     asked = client.post(url, previewed())
     assert (asked.status_code, "4行目：「見本 ?郎」：文字化け" in asked.text) == (422, True)
     assert not Designation.objects.filter(token=token).exists()
-    assert "2行目：「31」：登録済みの番号より桁が少なく" in asked.text
-    assert client.post(url, form_of(asked) | {"confirmed_names": ["見本 ?郎", "31", "32", "33"]}).status_code == 303
+    assert client.post(url, form_of(asked) | {"confirmed_names": "見本 ?郎"}).status_code == 303
     assert Designation.objects.filter(token=token).count() == 3
     token = uuid.uuid4()
     assert client.post(url, previewed()).status_code == 303  # a name on the roster is not asked about again
+
+
+def test_a_staff_number_that_became_a_date_is_asked_about(ward):
+    file = SimpleUploadedFile("a.csv", "職員番号,氏名\n21-Jul,見本 一子".encode())
+    sent = {"kind": "manager", "department": ward.clerk.assignments.get().department_id, "valid_from": "12/1"}
+    page = signed_in(ward.office).post(reverse("designate_staff"), sent | {"token": uuid.uuid4(), "file": file})
+    assert "2行目：「21-Jul」：表計算ソフト" in page.text
 
 
 def test_a_table_with_a_fault_saves_nothing_and_names_its_row(ward):

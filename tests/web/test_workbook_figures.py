@@ -18,7 +18,7 @@ from tests.wards import standing_ward
 from tests.web.test_every_column import lists
 
 CODE_HEADING = re.compile("番号|利用者名")
-FIGURE = re.compile("[0-9,]+[件人名課回円枚日]?")
+FIGURE = re.compile("[0-9,]+[件人名課回円枚日]?分?")
 REPORTS = (
     "request_figures",
     "incident_figures",
@@ -34,7 +34,7 @@ def sheet_of(content):
 
 
 def test_only_an_exact_figure_becomes_a_number_and_it_reads_back_as_it_was_worded():
-    numbers = {"0": 0, "-3": -3, "1234": 1234, "1,710,634人": 1710634, "498件（移行値）": 498}
+    numbers = {"0": 0, "-3": -3, "1234": 1234, "1,710,634人": 1710634, "498件（移行値）": 498, "18人（対象20人）": 18}
     texts = ["約100人", "1,000人以上", "不明", "007", "9" * 16, "=1+1"]
     rows = [[FigureText(text), "4217"] for text in (*numbers, *texts, "")]
     content = xlsx_bytes(["数", "番号"], rows)

@@ -8,6 +8,7 @@ from django.shortcuts import get_object_or_404
 from django.urls import reverse
 from django.utils.functional import cached_property
 
+from common.tables.figures import FigureText
 from incidents.cases.views.columns import OCCURRED
 from incidents.models import Counted, Incident, IncidentDepartment, Quantity
 from incidents.models.quantities import in_words
@@ -24,7 +25,7 @@ TITLE_COLUMN = Column("件名", "title", link=link_to("view_incident"))
 KIND_COLUMN = Column("種別", "kind.name")
 OCCURRED_COLUMN = Column("発生", "occurred_on.text", expression=OCCURRED)
 SHARES_COLUMN = Column("所管", lambda row: "、".join(share.name for share in row.shares), kind=Kind.TEXT)
-COUNTS_COLUMN = Column("件数・人数", lambda row: "、".join(map(in_words, row.counts)), kind=Kind.TEXT)
+COUNTS_COLUMN = Column("件数・人数", lambda row: FigureText("、".join(map(in_words, row.counts))), kind=Kind.TEXT)
 
 # By the rows of a case, the page on which they are listed and added.
 _EDITORS = {"events": "edit_timeline", "tellings": "edit_tellings", "measures": "edit_measures"}

@@ -136,6 +136,7 @@ def test_an_empty_result_and_its_file_say_what_was_not_searched(people, monkeypa
     end_transaction()
     monkeypatch.setattr(indexing, "AT_ONCE", 1)
     monkeypatch.setattr(backlog, "ON_A_PAGE", 1)
+    indexing.catch_up()
     asked = {"q": "どこにもない語", "until": "2020-01-01"}
     why = auditor.get(LIST, asked).context["list"]["empty"]["why"]
     assert [words for words in ("暗号化", "より前の変更", "新しい変更", "閲覧") if words not in why] == []

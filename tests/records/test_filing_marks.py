@@ -5,6 +5,7 @@ from datetime import date
 import pytest
 from django.urls import reverse
 
+from audits.trail import indexing
 from history.writing import SYSTEM
 from organization.models import Assignment, Role
 from records.models import Proposal
@@ -127,5 +128,6 @@ def test_an_approval_by_who_asked_for_it_is_marked_until_another_person_approves
     assert self_approver_of(made.submitted()) == ""
     client.force_login(person(Role.AUDITOR))
     end_transaction()
+    indexing.complete()
     listed = client.get(reverse("unusual_changes")).context["unchecked"]["自己承認"]
     assert [(row.record, row.actor_name) for row in listed] == [(proposal.pk, "見本 代理")]

@@ -11,10 +11,8 @@ from assessments.models import Assessment, AssessmentSheet
 from files.gate.models import Clearance
 from files.gate.queries import HELD, clearance_of
 from files.gate.services import outgoing_file
-from files.kinds import MEDIA_TYPES, FileType
-from files.services import open_content
 from public.fields import ASSESSMENT_FIELDS
-from public.framing import for_everybody, show, today
+from public.framing import for_everybody, show, stored_download, today
 from public.setting import Setting
 
 TITLE = "特定個人情報保護評価"
@@ -63,10 +61,4 @@ def file(request: HttpRequest, pk: int, suffix: str) -> FileResponse:
         raise Http404
     # A public request examines nothing. What an earlier release put up is inspected by files.gate.exposures.
     stored = outgoing_file(sheet.file) if sheet.clearance else sheet.file
-    return FileResponse(
-        open_content(stored),
-        as_attachment=True,
-        filename=f"assessment-{Path(request.path).name}",
-        content_type=MEDIA_TYPES[FileType(suffix)],
-        headers={"ETag": f'"{stored.digest}"'},
-    )
+    return stored_download(stored, f"assessment-{Path(request.path).name}")

@@ -7,7 +7,7 @@ from typing import Any
 
 from django.contrib.auth.decorators import login_not_required
 from django.db.models import QuerySet
-from django.http import HttpRequest, HttpResponse, HttpResponseBase, JsonResponse
+from django.http import FileResponse, HttpRequest, HttpResponse, HttpResponseBase, JsonResponse
 from django.shortcuts import render
 from django.urls import reverse
 from django.utils import timezone
@@ -16,6 +16,9 @@ from django.views.decorators.csrf import csrf_exempt
 from django.views.decorators.http import conditional_page, require_safe
 
 from common.paging import ListPage, page_of
+from files.kinds import MEDIA_TYPES, FileType
+from files.models import StoredFile
+from files.services import open_content
 from public import setting
 from public.registers import open_today
 from public.setting import Setting
@@ -67,3 +70,14 @@ def answer_csv(content: bytes, name: str) -> HttpResponse:
     answer = HttpResponse(content, content_type="text/csv; charset=utf-8")
     answer.headers["Content-Disposition"] = f'attachment; filename="{name}.csv"'
     return answer
+
+
+def stored_download(stored: StoredFile, name: str) -> FileResponse:
+    """Send an upload under a name of its own, piece by piece."""
+    return FileResponse(
+        open_content(stored),
+        as_attachment=True,
+        filename=name,
+        content_type=MEDIA_TYPES[FileType(stored.type)],
+        headers={"ETag": f'"{stored.digest}"'},
+    )

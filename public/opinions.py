@@ -2,7 +2,7 @@
 
 from uuid import UUID
 
-from django.http import HttpRequest, HttpResponse
+from django.http import HttpRequest, HttpResponse, HttpResponseBase
 from django.shortcuts import get_object_or_404
 from django.urls import reverse
 
@@ -10,11 +10,11 @@ from councils.letters import queries
 from councils.letters.drafting import SECTIONS
 from councils.minutes.editions import as_published
 from councils.models import CouncilLetter
-from files.gate.services import outgoing_content
+from files.gate.services import outgoing_file
 from files.services import content_of
 from printing import sheets
 from public.councils import published_minutes
-from public.framing import for_everybody, inline_pdf, show, today
+from public.framing import for_everybody, inline_pdf, show, stored_download, today
 
 LABEL = "審議会の答申書"
 
@@ -52,10 +52,9 @@ def page(request: HttpRequest, key: UUID) -> HttpResponse:
 
 
 @for_everybody
-def pdf(request: HttpRequest, key: UUID) -> HttpResponse:
+def pdf(request: HttpRequest, key: UUID) -> HttpResponseBase:
     """An attached PDF is a download under a name of its own, because it was made elsewhere."""
     opinion = get_object_or_404(queries.published(), publication__key=key)
     if opinion.upload is None:
         return inline_pdf(content_of(opinion.file), f"opinion-{key}")
-    headers = {"Content-Disposition": f'attachment; filename="opinion-{key}.pdf"'}
-    return HttpResponse(outgoing_content(opinion.upload), content_type="application/pdf", headers=headers)
+    return stored_download(outgoing_file(opinion.upload), f"opinion-{key}.pdf")

@@ -7,7 +7,7 @@ from datetime import date
 from typing import Any
 from uuid import UUID
 
-from django.db.models import Count, QuerySet
+from django.db.models import Count, QuerySet, Value
 from django.utils import timezone
 
 from common.municipality import localize_lazy
@@ -203,6 +203,18 @@ def published_files() -> QuerySet:
     known = read(timezone.localdate())
     states = PublishedState.objects.as_of(known.today).filter(entry__register__in=files.open_registers(known))
     return PersonalFileVersion.objects.filter(pk__in=states.values("version"))
+
+
+def sizes(setting: Setting) -> list[tuple[Register, int]]:
+    """Return each open register with the number of its entries, in one query."""
+    registers = open_today(setting)
+    counts = []
+    for register in registers:
+        rows = register.rows(setting, setting.today)
+        bare = rows.model.objects.filter(pk__in=rows.values("pk")).order_by()
+        counts.append(bare.values_list(Value(register.code)).annotate(size=Count("pk")))
+    by_code = dict(counts[0].union(*counts[1:]))
+    return [(register, by_code[register.code]) for register in registers]
 
 
 def newest(setting: Setting, limit: int) -> list[Event]:

@@ -11,7 +11,7 @@ from public import feeds, incidents, listing, news, open_data, papers, searching
 from public.annual import issued_reports
 from public.entries import Page
 from public.framing import answer_csv, answer_json, for_everybody, inline_pdf, listed, show, today
-from public.registers import KINDS, REGISTERS, Register, open_today
+from public.registers import KINDS, REGISTERS, Register, open_today, sizes
 from public.setting import Setting
 from public.site import catalog
 from public.yearly import issued_tables
@@ -23,9 +23,8 @@ NEW_ON_FRONT = 8
 def front(request: HttpRequest) -> HttpResponse:
     """公表の入口: the open registers with their sizes, search, what is new."""
     known = today()
-    counted = [(register, register.rows(known, known.today).count()) for register in open_today(known)]
     context = {
-        "counted": counted,
+        "counted": sizes(known),
         "news": news.lines(known, NEW_ON_FRONT),
         "tables": issued_tables(),
         "reports": issued_reports(known).defer("printed"),

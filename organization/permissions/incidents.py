@@ -83,10 +83,13 @@ INCIDENTS: dict[str, Rule] = {
     "publish_incident": Rule("事故の公表", _office(OPEN, CLOSED), final=finals.PUBLISHED),
     "publish_batch": Rule("事故の一括公表", _office(OPEN, CLOSED), final=finals.PUBLISHED),
     "post_release": Rule(
-        "プレスリリースの公表ページへの掲載", _office(OPEN, CLOSED, CANCELLED), reverse="take_down_release"
+        "プレスリリースの公表ページへの掲載", _office(REPORTED, OPEN, CLOSED, CANCELLED), reverse="take_down_release"
     ),
     "take_down_release": Rule(
-        "プレスリリースの掲載の取りやめ", _office(OPEN, CLOSED, CANCELLED), needs_reason=True, reverse="post_release"
+        "プレスリリースの掲載の取りやめ",
+        _office(REPORTED, OPEN, CLOSED, CANCELLED),
+        needs_reason=True,
+        reverse="post_release",
     ),
     "cancel_incident": Rule(
         "事故の取消し", _office(REPORTED, OPEN), needs_reason=True, reverse="undo_incident_cancellation"

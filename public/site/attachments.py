@@ -5,7 +5,9 @@ from pathlib import PurePosixPath
 from typing import NamedTuple
 
 from django.template.loader import render_to_string
+from django.urls import reverse
 
+from disclosures.cases.sheets.request_form import blank_forms, title_of
 from printing import caching, glyphs, pdf
 from public import assessments
 from public.registers import KINDS
@@ -31,6 +33,8 @@ def copies(names: list[str], pages: Mapping[str, Listed], setting: Setting) -> I
     """Yield those files of the ZIP that are the document of a listed page. A register's sheets are in its volume."""
     entries = assessments.entries(setting)
     titles = {url: f"{entry['name']}　{label}" for entry in entries for url, label in entry["files"]}
+    for route in ("public_request_form_pdf", "public_request_form_word"):
+        titles |= {reverse(route, args=[kind]): title_of(kind) for kind in blank_forms(setting.today)}
     for name in names:
         path = PurePosixPath(name)
         page = pages.get(f"{ROOT}{path.with_suffix('')}/") or pages.get(f"{ROOT}{path.parent}/")

@@ -85,7 +85,7 @@ def test_the_attachment_of_the_incidents_has_the_release(release, settings, tmp_
 def correct_paper_and_cancel_that(release):
     draft = correct_dispatch(dispatch_of(release), **BY)
     assert ITEMS in public_text(release.incident)
-    correction = issued(complete(draft), TODAY)
+    correction = issued(complete(draft), TODAY, facts_checked=True)
     assert ITEMS not in public_text(release.incident)
     cancel_dispatch(dispatch_of(correction), reason="誤り", **BY)
 

@@ -112,7 +112,7 @@ def as_an_opinion(meeting, office):
     url = reverse("public_opinion_pdf", args=[key])
     yield Client().get(url).getvalue()
     with ZipFile(BytesIO(site.build().content)) as archive:
-        (name,) = [name for name in archive.namelist() if name.endswith(f"{key}.pdf")]
+        (name,) = [name for name in archive.namelist() if name.endswith(f"/{key}.pdf")]
         yield archive.read(name)
     gate.clear_file(inspection, clearance="", actor=office)
     assert (Client().get(url).status_code, len(tasks(office, "opinions_to_publish"))) == (404, 1)

@@ -8,6 +8,7 @@ from collections.abc import Callable, Collection, Hashable
 from contextvars import ContextVar
 from functools import lru_cache
 from typing import Any, Generic, NamedTuple, TypeVar
+from weakref import WeakSet
 
 from django.contrib.contenttypes.models import ContentType
 from django.core.exceptions import EmptyResultSet
@@ -27,6 +28,7 @@ _MOST_COMPARED = 10  # likewise, of the changes to its own tables
 CONSTANT_TABLES: set[str] = set()
 # The tables and columns read for the innermost result that is being looked up.
 _READ: ContextVar[set[tuple[str, str]]] = ContextVar("memo_read")
+_ALL: "WeakSet[Memo]" = WeakSet()
 
 
 class _Kept(NamedTuple):
@@ -47,6 +49,13 @@ class Memo(Generic[T]):
         """`ignoring`: untracked tables whose changes cannot change a result. `room`: how many results are kept."""
         self._ignoring, self._room = set(ignoring), room
         self._kept: dict[Hashable, _Kept] = {}
+        _ALL.add(self)
+
+    @staticmethod
+    def forget_all() -> None:
+        """Empty every memo, so that the bench can measure a process's first visit of the day."""
+        for memo in _ALL:
+            memo._kept.clear()
 
     def get(self, key: Hashable, compute: Callable[[], T], trail: dict[int, Any] | None = None) -> T:
         """The kept result after one query, or else that of `compute`.

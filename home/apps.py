@@ -14,6 +14,7 @@ class HomeConfig(AppConfig):
         from files import private, storage
         from files.gate import exposures
         from files.services import discard_old_files
+        from history.rechecks import comparisons as rechecks
         from history.signals import rows_written
         from history.writing import SYSTEM
         from home import issued_sheets, sheet_samples
@@ -34,6 +35,8 @@ class HomeConfig(AppConfig):
         housekeeping.register(services.tidy, "古いログイン情報の削除")
         housekeeping.register(caching.tidy, "古い印刷データの削除")
         housekeeping.register(exposures.queue_review, "配布・公表済みファイルの点検")
+        housekeeping.register(rechecks.run_all, "終了した記録の点検")
+        hourly.register(rechecks.run_outdated, "終了した記録の再点検", at_start=False)
         # At night too, for the daily mail; and the legal ones by themselves, which no other source's fault may stop.
         nightly.register(lambda now: reminders.send_all(localdate(now)), "要対応の通知（夜間）")
         hourly.register(hourly.giving_way(reminders.send_hourly), "要対応の通知", at_start=False)

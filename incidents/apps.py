@@ -10,7 +10,9 @@ class IncidentsConfig(AppConfig):
 
     def ready(self) -> None:
         from dispatches import kinds
+        from history.rechecks import comparisons
         from incidents.cases.links import incidents_panel
+        from incidents.cases.rechecks import ENDED_INCIDENTS, PUBLISHED_TABLES
         from incidents.demo.demo import load_incidents
         from incidents.demo.demo_publication import load_publication
         from incidents.demo.demo_statements import load_statements
@@ -41,5 +43,6 @@ class IncidentsConfig(AppConfig):
         register_yearly_table()
         register_resource()
         register_incidents()
+        comparisons.register(ENDED_INCIDENTS, PUBLISHED_TABLES)
         RELATED_PANELS.append(incidents_panel)
         post_migrate.connect(after_migrate, sender=self)

@@ -15,6 +15,7 @@ from incidents.audiences.messages import logs_of
 from incidents.audiences.updates import Update, paper_updates, public_updates, watched
 from incidents.cases.narrowing import TO_FINISH, TO_REPORT
 from incidents.cases.promises import unknown_items
+from incidents.cases.rechecks import PUBLISHED_TABLES, outdated, to_judge
 from incidents.cases.steps import tab_url
 from incidents.duties.standing import Duties, duties_of_all, may_owe
 from incidents.duties.steps import judgement_url, needs_review, wait_for_facts
@@ -36,7 +37,6 @@ from incidents.models import (
     YearlyTable,
 )
 from incidents.publication.publishing import overtaken, periods, policy_on, suggestion, unpublished
-from incidents.publication.sheets import as_it_stands
 from organization.models import Role
 from web.tasks import Calendar, Due, Task, TaskSource, department_names, register
 from web.tasks.arrivals import first_of, first_written, last_written, latest
@@ -78,7 +78,7 @@ class ReportsOwed(TaskSource):
 
     def read(self, rows: QuerySet) -> list[Owing]:
         """First those whose day of knowing is not exact: more of their time may have run than it seems."""
-        cases = list(super().read(rows))
+        cases = list(super().read(rows.filter(self.shared("incidents to judge", to_judge))))
         duties = _duties(self, cases)
         found = [(case, duties[case]) for case in cases if duties[case].open_points]
         return sorted(found, key=lambda item: (not item[1].lacks_the_day, _next_day(item[1]) or date.max))
@@ -348,7 +348,7 @@ class UpdatesOwed(TaskSource):
     arose = last_written(Incident)
 
     def read(self, rows: QuerySet) -> list[tuple[Incident, Update]]:
-        cases = list(super().read(rows))
+        cases = list(super().read(rows.filter(self.shared("incidents to judge", to_judge))))
         duties = _duties(self, cases)
         logs = logs_of(tuple(case.pk for case in cases))
         updates = [update for case in cases for update in paper_updates(case, duties[case], logs[case.pk])]
@@ -400,8 +400,15 @@ class OutdatedTables(TaskSource):
         kinds = IncidentKind.history.filter(history_type="~", history_date__gt=saved[:1])
         return since, kinds
 
+    def probe(self) -> QuerySet:
+        return YearlyTable.objects.filter(printed__isnull=False)
+
+    def own_rows(self) -> QuerySet:
+        """`rows` searches the trail for each year, so `read` applies it to the doubtful years alone."""
+        return self.permitted(self.probe(), self.actions)
+
     def read(self, rows: QuerySet) -> list[YearlyTable]:
-        return [row for row in rows if row.printed["rows"] != as_it_stands(row)["rows"]]
+        return outdated(rows.filter(PUBLISHED_TABLES.doubtful()) & self.rows())
 
     def task(self, row: YearlyTable) -> Task:
         url = reverse("incident_year", query={"year": row.fiscal_year})

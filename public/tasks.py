@@ -21,6 +21,7 @@ from reports import errata
 from reports.corrections import corrections
 from reports.models import AnnualReport, Erratum
 from reports.provenance import Declarations
+from reports.rechecks import ISSUED_REPORTS
 from web.tasks import Task, TaskSource, register
 from web.tasks.arrivals import local_day
 
@@ -47,7 +48,7 @@ class ReportsToPublish(TaskSource):
 
 @register
 class ReportsToCorrect(TaskSource):
-    """Each public report of which the registers say something else. Each year costs a whole count."""
+    """Each public report of which the registers say something else. Each doubtful year costs a whole count."""
 
     code, title, order = "reports_to_correct", "現在の記録と異なる運用状況", 124
     verb, button = "運用状況の正誤表を掲載する", "確認"
@@ -61,6 +62,9 @@ class ReportsToCorrect(TaskSource):
         return AnnualReport.objects.as_of(self.day).filter(Exists(policy.filter(publishes_reports=True)) | by_itself)
 
     def read(self, rows: QuerySet) -> list[AnnualReport]:
+        rows = rows.filter(ISSUED_REPORTS.doubtful())
+        if not rows:
+            return []
         declarations = Declarations()
         return [row for row in rows if errata.unpublished(corrections(row, declarations), errata.standing(row))]
 

@@ -235,6 +235,7 @@ class Endings(TaskSource):
     except_roles: Collection[str] = [Role.OFFICE]
     name = "{row.activity_name}"
     calendar: Calendar | None = Calendar("endings", "期間が満了する記録票", 140, actions)
+    has_later_dates = True
     related, ordering = ["proposal__department__parent", "transferred_to__parent"], ["valid_to", "pk"]
 
     @property

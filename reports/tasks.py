@@ -1,7 +1,10 @@
 """What waits of the correspondence with the Commission, and of a published 正誤表."""
 
+from datetime import datetime, time
+
 from django.db.models import Exists, F, Q, QuerySet
 from django.urls import reverse_lazy
+from django.utils import timezone
 
 from common import fiscal_year
 from history.memo import CONSTANT_TABLES
@@ -9,6 +12,7 @@ from organization.models import Ward
 from reports import errata
 from reports.corrections import corrections
 from reports.models import AnnualReport, CommissionMatter, Erratum, PresumedCompletion, VisitFinding
+from reports.rechecks import ISSUED_REPORTS
 from web.tasks import Calendar, Task, TaskSource, register
 from web.tasks.arrivals import latest
 
@@ -56,7 +60,7 @@ class OutdatedErrata(TaskSource):
     case_field = "report"
 
     def read(self, rows: QuerySet) -> list[Erratum]:
-        reports = AnnualReport.objects.filter(pk__in=rows.values("report"))
+        reports = AnnualReport.objects.filter(ISSUED_REPORTS.doubtful(), pk__in=rows.values("report"))
         return [row for one in reports for row in errata.outdated(corrections(one), errata.standing(one))[:1]]
 
     def task(self, row: Erratum) -> Task:
@@ -75,6 +79,11 @@ class ReportToIssue(TaskSource):
         year = fiscal_year.of(self.day)
         last = AnnualReport.objects.filter(fiscal_year=year - 1)
         in_use = Q(Exists(last)) | Q(started_on__lt=fiscal_year.first_day(year))
+        # A municipality that was set up without the eight questions has no starting day.
+        april = timezone.make_aware(datetime.combine(fiscal_year.first_day(year), time.min))
+        was_set_up = Exists(Ward.history.filter(history_date__lt=april))
+        has_reported = Exists(AnnualReport.objects.filter(fiscal_year__lt=year - 1).exclude(issued_on=None))
+        in_use |= Q(was_set_up | has_reported, started_on=None)
         return Ward.objects.filter(in_use, ~Exists(last.exclude(issued_on=None)))
 
     def task(self, row: Ward) -> Task:

@@ -1,13 +1,15 @@
 """What waits of the safeguards."""
 
 from collections.abc import Iterator
-from datetime import date
+from datetime import date, timedelta
 from typing import Any, NamedTuple
 
 from django.db.models import QuerySet
 from django.urls import reverse, reverse_lazy
 
 from audits.models import FindingStatus
+from common import fiscal_year
+from common.wareki import format_date
 from organization.charge_holders import SECTION_STAFF
 from organization.models import Role
 from safeguards.board import evidence
@@ -78,6 +80,50 @@ class Anomalies(TaskSource):
 
     def task(self, row: LogReview) -> Task:
         return self.line(row, state=("submitted", "異常あり"))
+
+
+@register
+class YearsToClose(TaskSource):
+    """Until the office closes a year that has ended, its duties stay among the tasks of every 課."""
+
+    code = "safeguards_to_close"
+    title = "締め切っていない安全管理措置"
+    order = 108
+    verb = "安全管理措置の年度を締め切る"
+    button = "締切り"
+    actions = ("close_safeguards",)
+    counted_in = _BOARD
+    ordering = ["fiscal_year"]
+
+    def rows(self) -> QuerySet:
+        return SafeguardPlan.objects.filter(closed_on=None, fiscal_year__lt=fiscal_year.of(self.day))
+
+    def read(self, rows: QuerySet) -> QuerySet:
+        plans: QuerySet = super().read(rows.prefetch_related("courses"))
+        return plans
+
+    def task(self, row: SafeguardPlan) -> Task:
+        last_day = _last_deadline(row)
+        detail = "締め切るまで、未完了のものが各課の要対応に残ります。"
+        if last_day >= self.day:
+            detail = f"各課の最後の期限（{format_date(last_day)}）の後に締め切ってください。"
+        form = reverse("close_safeguards", args=[row.fiscal_year])
+        since = last_day + timedelta(days=1)
+        return self.line(row, detail=detail, state=("waiting", "年度終了"), since=since, step_url=form)
+
+
+def _last_deadline(plan: SafeguardPlan) -> date:
+    """The logs of March are reviewed in April, and other duties may be due after the year's end too."""
+    days: list[date | None] = [fiscal_year.last_day(plan.fiscal_year)]
+    if plan.handlers:
+        days.append(plan.handlers_due_on)
+    if plan.self_check:
+        days.append(plan.self_check_due_on)
+    if plan.training:
+        days.extend(course.due_on for course in plan.courses.all() if not course.is_removed)
+    if plan.log_review:
+        days.append(fiscal_year.first_day(plan.fiscal_year + 1).replace(day=plan.log_due_day))
+    return max(filter(None, days))
 
 
 class _Owed(NamedTuple):

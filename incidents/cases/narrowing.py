@@ -16,6 +16,7 @@ from common import fiscal_year
 from common.leaks import Law
 from common.views import url_with
 from incidents import occurrence
+from incidents.cases.rechecks import to_judge
 from incidents.cases.sharing import LONGEST
 from incidents.duties.standing import duties_of_all, may_owe
 from incidents.models import ActorKind, CauseCode, IncidentDepartment, IncidentKind, IncidentStatus, Statement
@@ -115,7 +116,7 @@ def _to_do(rows: QuerySet, text: str) -> QuerySet:
     """The cases that the first page of today counts."""
     if text == TO_FINISH:
         return rows.unfinished()
-    cases = list(may_owe(rows))
+    cases = list(may_owe(rows).filter(to_judge()))
     found = zip(cases, duties_of_all(cases, timezone.localdate()), strict=True)
     return rows.filter(pk__in=[case.pk for case, duties in found if duties.open_points])
 

@@ -418,6 +418,11 @@ def handlers_owed(w):
     plan(DAY)
 
 
+@start(assessments.work)
+def year_ended(w):
+    plan(DAY - timedelta(days=365))
+
+
 @start(reports.issued)
 def method_undecided(w):
     publishing_by("undecided")
@@ -453,6 +458,7 @@ OVERSIGHT = [
     Case("safeguards.SelfChecks", safeguards.submitted, "head"),
     Case("safeguards.Remedies", safeguards.approved, "clerk"),
     Case("safeguards.Remedies", safeguards.remedied, "office"),
+    Case("safeguards.YearsToClose", year_ended, "office"),
     Case("safeguards.OwedDuties", handlers_owed, "clerk", "担当者を*", typed=A_PERSON),
     Case("safeguards.OwedDuties", safeguards.course, "clerk", "研修の*", typed={"*course*": True}),
     Case("safeguards.OwedDuties", safeguards.system, "clerk", "ログを*"),

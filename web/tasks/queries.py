@@ -13,6 +13,7 @@ from django.db.models import Count, Model, OuterRef, Q, QuerySet, Subquery, Valu
 from common import municipality
 from history.casekeys import CaseKey
 from history.memo import Memo, Probes
+from history.rechecks.results import RecheckResult
 from organization import rules
 from organization.models import User
 from web.tasks.arrivals import last_written, local_day
@@ -22,7 +23,8 @@ from web.tasks.sources import USERS_A_DAY, Due, Task, TaskSource, row_of
 
 T = TypeVar("T")
 # A key has no history, but its erasure is also written to its case, which outdates the kept tasks.
-IGNORED_TABLES = [CaseKey._meta.db_table]
+# A recheck's result only says which rows need no comparison.
+IGNORED_TABLES = [CaseKey._meta.db_table, RecheckResult._meta.db_table]
 _MEMOS: dict[str, Memo[Any]] = defaultdict(lambda: Memo(ignoring=IGNORED_TABLES, room=USERS_A_DAY))
 _TOTALS: Memo[dict[Hashable, int]] = Memo(room=USERS_A_DAY)
 _ANSWERS = Probes(room=USERS_A_DAY)
@@ -184,14 +186,19 @@ def offered(user: User, day: date) -> list[TaskSource]:
 
 def dues(user: User, day: date) -> list[Due]:
     """Everything that is open on `day` and has a date, in the order of the dates."""
-    found = [due for source in sources_for(user, day) for due in _dates(source)]
+    sources = [source for source in sources_for(user, day) if source.is_on() and source.is_in_calendar()]
+    by_module = open_by_module(source for source in sources if not source.has_later_dates)
+    groups = [*by_module.items(), *((source.code, [source]) for source in sources if source.has_later_dates)]
+    viewer = user.pk, frozenset(user.writer_ids_today), rules.reach(user)
+    found: list[Due] = []
+    for name, group in groups:
+        key = viewer, day, municipality.last_read(), *(source.key for source in group)
+        found += _MEMOS[f"dates of {name}"].get(key, partial(_dates, group), trail=group[0].shared("trail", dict))
     return sorted(found, key=lambda due: (due.day, due.category.order, due.title))
 
 
-def _dates(source: TaskSource) -> list[Due]:
-    if not (source.is_on() and source.is_in_calendar()):
-        return []
-    return _kept(source, "dates", partial(_read_dates, source))
+def _dates(sources: list[TaskSource]) -> list[Due]:
+    return [due for source in sources for due in _kept(source, "dates", partial(_read_dates, source))]
 
 
 def _read_dates(source: TaskSource) -> list[Due]:

@@ -119,6 +119,7 @@ class TaskSource:
     announces_arrival = True  # a new task notifies whoever has it
     is_urgent = False  # at the next round, even if the day's notice of new tasks has gone out
     calendar: Calendar | None = None
+    has_later_dates = False  # `calendar_items` looks beyond `probe`, so the calendar always reads it
 
     related: Sequence[str] = ()  # for `select_related`
     ordering: Sequence[Any] = ()  # by default the nearest day first

@@ -1,0 +1,104 @@
+"""Narrows closed rows to those that can differ from the present facts.
+
+An issued report or a closed incident becomes a task again when a fact changes. The worker compares all of them, and
+notes which tables it read. Until its next round only a write to one of those tables can give another answer.
+"""
+
+from collections.abc import Callable, Collection, Iterable, Mapping
+from dataclasses import dataclass
+from datetime import date, datetime, timedelta
+from itertools import compress
+
+from django.db import connection
+from django.db.models import Model, Q, QuerySet
+from django.utils import timezone
+
+from common import failures
+from history import chain
+from history.dependencies import by_trail, named_in
+from history.rechecks.results import RecheckResult
+
+# Given the history rows that were written to one table, it selects the rows that they can concern.
+Reach = Callable[[QuerySet], Q]
+NO_ROW = Q(pk__in=[])
+_EVERY_ROW = Q(pk__isnull=False)
+_VALID_FOR = timedelta(days=2)  # after which the worker has missed a night
+
+
+@dataclass(frozen=True)
+class Recheck:
+    """`find` compares all rows on a day, and gives those that need attention.
+
+    A write to a table that it read concerns every row, unless `reaches` has the table's model. So list the busy ones.
+    """
+
+    code: str
+    find: Callable[[date], Iterable[Model]]
+    reaches: Mapping[type[Model], Reach]
+
+    def run(self, now: datetime) -> None:
+        """Compare all rows and store the result."""
+        begun_at = timezone.now()
+        read: set[tuple[str, str]] = set()
+
+        def note_tables(execute: Callable[..., object], sql: str, *rest: object) -> object:
+            read.update(named_in(sql))
+            return execute(sql, *rest)
+
+        with connection.execute_wrapper(note_tables):
+            findings = [row.pk for row in self.find(timezone.localdate(now))]
+        values = {"begun_at": begun_at, "findings": findings, "tables": sorted(by_trail(read))}
+        RecheckResult.objects.update_or_create(code=self.code, defaults=values)
+
+    def doubtful(self) -> Q:
+        """Select the rows that must be compared now, which are all of them without a recent result."""
+        now = timezone.now()
+        result = RecheckResult.objects.filter(code=self.code, begun_at__range=(now - _VALID_FOR, now)).first()
+        histories = chain.tables()
+        if result is None or not set(result.tables) <= histories.keys():
+            return _EVERY_ROW
+        doubtful = Q(pk__in=result.findings)
+        for table in _written_since(result.tables, result.begun_at):
+            history = histories[table]
+            reach = self.reaches.get(history.instance_type)
+            if reach is None:
+                return _EVERY_ROW
+            doubtful |= reach(history.objects.filter(history_date__gte=result.begun_at).order_by())
+        return doubtful
+
+
+_RECHECKS: list[Recheck] = []
+
+
+def register(*rechecks: Recheck) -> None:
+    """Have the worker run them. An app calls this while it starts."""
+    _RECHECKS.extend(rechecks)
+
+
+def run_all(now: datetime) -> None:
+    failures.each(_RECHECKS, lambda recheck: recheck.run(now))
+
+
+def run_outdated(now: datetime) -> None:
+    """After a write that concerns every row, pages would otherwise compare them all until the night."""
+    outdated = [recheck for recheck in _RECHECKS if recheck.doubtful() is _EVERY_ROW]
+    failures.each(outdated, lambda recheck: recheck.run(now))
+
+
+def through(column: str) -> Reach:
+    """Return the reach of a table whose `column` holds the key of the compared row."""
+    return lambda written: Q(id__in=written.values(column))
+
+
+def with_earlier_states(written: QuerySet) -> QuerySet:
+    """Return the whole history of the written rows, since a row also concerns the year that it has left."""
+    states: QuerySet = written.model.objects.filter(id__in=written.values("id")).order_by()
+    return states
+
+
+def _written_since(tables: Collection[str], moment: datetime) -> list[str]:
+    """The query names every table, which also tells `history.memo` what a narrowed result depends on."""
+    tests = [f'EXISTS (SELECT 1 FROM "{table}" WHERE "{table}"."history_date" >= %s)' for table in tables]  # noqa: S608
+    with connection.cursor() as cursor:
+        cursor.execute(f"SELECT {', '.join(tests)}", [connection.ops.adapt_datetimefield_value(moment)] * len(tests))
+        return list(compress(tables, cursor.fetchone()))

@@ -146,10 +146,11 @@ def _databases_of_benches() -> list:
         return cursor.fetchall()
 
 
-def test_a_wrong_call_is_refused_in_one_line_and_writes_nothing(settings, tmp_path: Path) -> None:
+@pytest.mark.parametrize("call", ["--rows 0", "--years 0", "--years 21", "--years 2 --site"])
+def test_a_wrong_call_is_refused_in_one_line_and_writes_nothing(call, settings, tmp_path: Path) -> None:
     """It is not let at the database, either."""
     settings.VAR_DIR = tmp_path
-    with pytest.raises(CommandError, match=r"^--rows .*$") as refusal:
-        call_command("bench", "--rows", "0")
+    with pytest.raises(CommandError, match=rf"^{call.split()[0]} .*$") as refusal:
+        call_command("bench", *call.split())
     assert refusal.value.returncode == 1
     assert list(tmp_path.iterdir()) == []

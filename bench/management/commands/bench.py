@@ -1,6 +1,7 @@
 """速さを測る: every line a ratio to a baseline of the same run (docs/performance.md)."""
 
 from argparse import ArgumentParser
+from subprocess import CalledProcessError
 from typing import Any
 
 from django.conf import settings
@@ -15,6 +16,7 @@ from operations.stopping import tidy_on_term
 from printing import checks
 
 ROWS, ROUNDS = 500, 50
+MOST_YEARS = 20
 
 
 class Command(ProjectCommand):
@@ -30,6 +32,7 @@ class Command(ProjectCommand):
         parser.add_argument("--format", choices=["table", "json"], default="table", help="出力の形（初期値: table）")
         parser.add_argument("--site", action="store_true", help="公表サイトの出力のみ測ります")
         parser.add_argument("--jobs", action="store_true", help="一括処理の間の保存とメールの待ち時間のみ測ります")
+        parser.add_argument("--years", type=int, metavar="N", help="N年分の記録がある区を、1年分の区と比べます")
         parser.add_argument("--save", action="store_true", help="結果と図を docs/bench に残します")
 
     @tidy_on_term()
@@ -41,6 +44,11 @@ class Command(ProjectCommand):
             raise CommandError("--save はリポジトリの中でのみ使えます。結果は --format json で出力してください。")
         if options["save"] and (options["site"] or options["jobs"]):
             raise CommandError("--save は、すべての項目を測るときに指定してください。")
+        if options["years"] is not None:
+            if options["site"] or options["jobs"] or options["save"] or options["rows"] != ROWS:
+                raise CommandError("--years は、--rows、--site、--jobs、--save を付けずに指定してください。")
+            self._print(self._compare_years(options["years"], options["rounds"]), options["format"])
+            return
         from bench import run, waits
 
         rows, rounds = options["rows"], options["rounds"]
@@ -53,10 +61,28 @@ class Command(ProjectCommand):
                 result = Result.of(list(measure(rows, rounds)), rows=rows, rounds=rounds, machine=machine)
         except DatabaseError as error:
             raise CommandError(f"測定用のデータベースを使えません: {error}") from error
-        self.stdout.write(result.as_json() if options["format"] == "json" else "\n".join(_table(result.lines)))
+        self._print(result, options["format"])
         before = Result.last(result.lines[0].database, result.rows)
         told = [*_compared(result, before), *([f"{result.keep()} に残しました。"] if options["save"] else [])]
         self.stderr.write("\n".join(told), str)  # beside the lines, which a program may read, and not in red
+
+    def _compare_years(self, years: int, rounds: int) -> Result:
+        if not 1 <= years <= MOST_YEARS:
+            raise CommandError(f"--years は 1 から {MOST_YEARS} までの数で指定してください。")
+        from bench.years import comparison
+
+        rounds = min(rounds, comparison.MOST_ROUNDS)
+        try:
+            return comparison.compare(years, rounds, lambda stage: self.stderr.write(stage, str))
+        except DatabaseError as error:
+            raise CommandError(f"測定用のデータベースを使えません: {error}") from error
+        except CalledProcessError as error:
+            raise CommandError(
+                "測定するコマンドが失敗しました。上に表示した原因を解消して再実行してください。"
+            ) from error
+
+    def _print(self, result: Result, shape: str) -> None:
+        self.stdout.write(result.as_json() if shape == "json" else "\n".join(_table(result.lines)))
 
 
 def _compared(result: Result, before: Result | None) -> list[str]:

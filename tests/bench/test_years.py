@@ -1,0 +1,145 @@
+"""Closed years cost daily work no query, and a change to one of them still becomes a task at once."""
+
+from datetime import timedelta
+
+import pytest
+from django.urls import reverse
+from django.utils import timezone
+
+from bench.timing import statements
+from bench.visitors import Visitor
+from bench.years import ageing, cases, measurements, pages
+from common import fiscal_year
+from disclosures.models import DisclosureRequest, OutcomeKind
+from dispatches.models import Dispatch, Status
+from history.memo import Memo
+from history.rechecks import comparisons
+from history.rechecks.results import RecheckResult
+from history.verifying import verify
+from history.writing import SYSTEM
+from incidents.models import Incident, Statement, StatementKind
+from organization.models import Department, User
+from records.models import OutsourcingVersion
+from reports.models import AnnualReport
+from reports.rechecks import ISSUED_REPORTS
+from tests.ending import end_transaction
+from tests.home.dashboards import tasks
+from tests.wards import copy_ward, shared
+from tests.writes import rolled_back
+from web.menu import PAGES
+
+pytestmark = pytest.mark.django_db
+FEW = ageing.Volumes(
+    requests=1, incidents=2, leaks=1, renewals=2, proposals=1, meetings=1, audits=1, self_checks=2, trainees=2
+)
+REPORTS = "reports_to_correct"
+CODES = (REPORTS, "yearly_tables", "incident_clocks", "incident_updates")
+
+
+def _ward():
+    copy_ward("nerima")
+    recorded = ageing.record_originals()
+    cases.accepted_incident(Department.objects.get(name="収納課"), timezone.localdate())
+    return recorded
+
+
+_rows, originals = shared(_ward)
+
+
+def age(originals, years):
+    ageing.add_years(originals, years, FEW)
+    end_transaction()
+    comparisons.run_all(timezone.now())
+
+
+def query_counts():
+    """Every role opens its home and its calendar, and the first role that has it any other page."""
+    visitors = {user.username: Visitor(user) for user in User.objects.filter(username__in=pages.ROLES)}
+    counts = {}
+    opened = {reverse("change_list")}  # it reads an index, which is too costly to build here
+    for visit in pages.visits():
+        if visit.before:
+            visit.before()
+        elif visit.url in opened:
+            continue
+        end_transaction()
+        opened.add(visit.url)
+        counts[visit.name] = statements(visitors[visit.username].getter(visit.url))
+    counts["reminders"] = measurements.send_reminders().queries
+    return counts
+
+
+def test_no_page_and_no_round_of_reminders_takes_more_queries_after_more_years(originals):
+    with rolled_back():
+        age(originals, 1)
+        young = query_counts()
+    age(originals, 3)
+    old = query_counts()
+    assert len(old) > len(PAGES)
+    assert {name: (young[name], count) for name, count in old.items() if count > young[name]} == {}
+
+
+def write(row, **values):
+    row = type(row).objects.get(pk=row.pk)
+    for name, value in values.items():
+        setattr(row, name, value)
+    row.save_as(SYSTEM, action="load_demo")
+    end_transaction()
+
+
+def found_tasks():
+    Memo.forget_all()
+    return kept_tasks()
+
+
+def kept_tasks():
+    office = User.objects.get(username=pages.OFFICE)
+    return {(code, task.url, task.detail) for code in CODES for task in tasks(office, code)}
+
+
+@pytest.mark.postgresql_sweep
+def test_a_change_to_a_closed_year_gives_the_same_tasks_as_comparing_everything(originals):
+    age(originals, 2)
+    assert list(verify()) == []
+    today = timezone.localdate()
+    request = DisclosureRequest.objects.filter(retention_years=cases.KEPT_YEARS).earliest("pk")
+    final = Statement.objects.filter(kind=StatementKind.FINAL).latest("pk")
+    dispatch = Dispatch.objects.get(kind=Statement.PAPER_KIND, row=final.pk)
+    leak = final.incident
+    contract = OutsourcingVersion.objects.filter(subject=cases.TEXT).earliest("pk")
+    changes = [
+        (REPORTS, request, {"is_resident": False}),
+        (REPORTS, request, {"fiscal_year": fiscal_year.of(today)}),
+        (REPORTS, request.outcomes.get(), {"kind": OutcomeKind.PARTIAL}),
+        (REPORTS, contract, {"valid_to": today}),
+        ("yearly_tables", leak, {"occurred_on": today}),
+        ("yearly_tables", leak.kind, {"name": "郵送の誤り"}),
+        ("incident_clocks", leak.quantities.get(), {"value": 9000}),
+        ("incident_clocks", dispatch, {"sent_on": None, "status": Status.ISSUED}),
+        ("incident_updates", leak, {"cause": "宛名の印字の誤り"}),
+    ]
+    for code, row, values in changes:
+        before = kept_tasks()
+        with rolled_back(values):
+            write(row, **values)
+            at_once = kept_tasks()
+            assert code in {task[0] for task in at_once - before}
+            comparisons.run_all(timezone.now())
+            assert found_tasks() == at_once
+            RecheckResult.objects.all().delete()
+            assert found_tasks() == at_once
+
+
+def test_every_year_is_compared_after_a_rare_write_or_a_missed_night_until_the_worker_comes(originals):
+    def doubtful_years():
+        return AnnualReport.objects.exclude(issued_on=None).filter(ISSUED_REPORTS.doubtful()).count()
+
+    age(originals, 1)
+    write(OutsourcingVersion.objects.filter(subject=cases.TEXT).get(), purpose="目的の訂正")
+    assert doubtful_years() == 0
+    write(Incident.objects.latest("pk").kind)
+    assert doubtful_years() == 1
+    comparisons.run_outdated(timezone.now())
+    assert doubtful_years() == 0
+    RecheckResult.objects.update(begun_at=timezone.now() - timedelta(days=3), tables=[])
+    assert doubtful_years() == 1

@@ -1,9 +1,10 @@
 """一致の印: where in a text as it is written the folded words stand, and the piece of it that a result shows."""
 
 import re
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from datetime import date
 from functools import lru_cache
+from itertools import islice
 from typing import NamedTuple
 
 from common.text import search_key
@@ -66,15 +67,24 @@ def passages(document: SearchDocument, query: Query, day: date, title: str) -> l
 
 def passages_of(lines: Iterable[Told], query: Query, title: str) -> list[Passage]:
     """As `passages`, of `lines` from anywhere."""
-    lines = sorted(lines, key=lambda line: not line.holds)
-    hits = [(line.holds, _passage(line, places)) for line in lines if (places := _places(line.text, query.phrases))]
-    current = [passage for holds, passage in hits if holds]
-    others = [passage for holds, passage in hits if not holds]
-    missing = _missing([title, *(line.text for line in lines if line.holds)], query)
+    lines = list(lines)
+    holding = [line for line in lines if line.holds]
+    # Marking follows each character, and minutes have hundreds of lines, so it stops at those that are shown.
+    current = list(islice(_hits(holding, query), MOST_LINES))
+    others = list(_hits((line for line in lines if not line.holds), query))
+    missing = _missing([title, *(passage.text for passage in current)], query)
+    if missing:
+        missing = _missing([title, *(line.text for line in holding)], query)
     if not missing:
         return (current + others)[:MOST_LINES]
     others = [passage for passage in others if _missing([passage.text], query) != list(query.phrases)]
     return current[: MOST_LINES - 1] + others[: max(1, MOST_LINES - len(current))]
+
+
+def _hits(lines: Iterable[Told], query: Query) -> Iterator[Passage]:
+    for line in lines:
+        if places := _places(line.text, query.phrases):
+            yield _passage(line, places)
 
 
 def found_by_other_text(document: SearchDocument, query: Query, shown: Sequence[str], day: date) -> Passage | None:

@@ -13,7 +13,7 @@ from functools import cached_property
 from itertools import pairwise
 from typing import cast
 
-from django.db.models import Exists, OuterRef
+from django.db.models import Count, Exists, OuterRef
 from django.utils import timezone
 
 from common.wareki import format_date
@@ -165,7 +165,10 @@ def has_other_names() -> Exists:
 
 def company_periods(contracts: Iterable[int | None] | None = None) -> dict[int, list[CompanyPeriod]]:
     """Return the periods by contract, oldest first. A contract whose versions all bear one name is left out."""
-    renamed = OutsourcingVersion.objects.filter(has_other_names())
+    # `has_other_names` would compare each year's version of a contract with every other year's.
+    counted = OutsourcingVersion.objects.order_by().values("outsourcing")
+    counted = counted.annotate(names=Count("partner_name", distinct=True), accepted=Count("valid_from"))
+    renamed = counted.filter(names__gt=1, accepted__gt=0)
     if contracts is not None:
         renamed = renamed.filter(outsourcing__in={key for key in contracts if key})
     rows = OutsourcingVersion.objects.filter(outsourcing__in=renamed.values("outsourcing"))

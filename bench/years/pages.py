@@ -69,9 +69,7 @@ def _of_office() -> Iterator[Visit]:
     proposal = Proposal.objects.filter(status__in=[Status.SUBMITTED, Status.ACCEPTED]).earliest("pk")
     urls = {
         "請求の画面": request.get_absolute_url(),
-        "請求の処理": reverse("advance_request", args=[request.pk]),
         "事故の画面": incident.get_absolute_url(),
-        "事故の処理": reverse("advance_incident", args=[incident.pk]),
         "案件の画面": proposal.get_absolute_url(),
         "報告が必要な事故": reverse("incident_list", query={"todo": TO_REPORT}),
         "事故の検索": reverse("incident_list", query={"q": "同封"}),

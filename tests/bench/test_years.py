@@ -40,6 +40,7 @@ def _ward():
     copy_ward("nerima")
     recorded = ageing.record_originals()
     cases.accepted_incident(Department.objects.get(name="収納課"), timezone.localdate())
+    end_transaction()
     return recorded
 
 

@@ -38,7 +38,7 @@ def context(values: Values, layout: Mapping[str, Any], baseline: Values | None =
     form = Filler(values, layout, baseline)
     rows = [form.option_row(key) if key == "kind" else form.text_row(key) for key in ROWS]
     custom = values.get(custom_sheets.KEY, [])
-    rows += custom_sheets.rows([box for box in custom if box.is_public])
+    rows += custom_sheets.rows([box for box in custom if box.is_public], blank="―")
     # Residents may read the 単票 itself at the counter, so what is not public goes on a page of its own.
     internal_rows = custom_sheets.rows([box for box in custom if not box.is_public and box.text])
     twin = form.option_row("twin", inline=True)

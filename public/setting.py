@@ -36,7 +36,7 @@ class Setting:
     custom_fields: tuple[CustomField, ...] = ()  # only the public ones
 
     def custom_fields_of(self, register: str) -> list[CustomField]:
-        """Those of activities are public only while their register is."""
+        """A field of activities is public only while their register is."""
         if register == CustomField.Register.ACTIVITY and not self.activity_fields:
             return []
         return [field for field in self.custom_fields if field.register == register]

@@ -5,7 +5,14 @@ from registry.models import HANDED_ON, ActivityVersion
 from web.menu import routes_of
 
 _RELATED = {"view_impact", "print_impact"}  # a file and a department have these too
-_NAMES = {"view_activityversion", "activity", "activities", "ward.number_format", "publicpolicy.activity_fields"}
+_NAMES = {
+    "view_activityversion",
+    "activity",
+    "activities",
+    "register=activity",
+    "ward.number_format",
+    "publicpolicy.activity_fields",
+}
 
 register(
     Module(

@@ -209,7 +209,8 @@ class ChangeView(VersionView):
 
     def get_form(self, form_class: type[WardModelForm] | None = None) -> WardModelForm:
         form: WardModelForm = super().get_form(form_class)
-        asked = [one for page in pages_of(self.object) for one in page.questions if one.key != "entry_name"]
+        pages = pages_of(self.object)
+        asked = [question for page in pages for question in page.questions if question.key != "entry_name"]
         self.blocks = forms.ask(form, self.object, [] if self.is_released else asked)
         forms.narrow(form, self.blocks)
         choices = [(url_for("edit", one), label_of(one)) for one, is_open in self.related.items() if is_open]

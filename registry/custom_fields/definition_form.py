@@ -8,14 +8,14 @@ from django.core.exceptions import ValidationError
 
 from registry.custom_fields import services
 from registry.models import CustomField
-from registry.models.custom_fields import LONGEST_LABEL, Option
+from registry.models.custom_fields import LONGEST_LABEL, Option, OptionsField
 from web.forms import area
 
 
 class CustomFieldForm(forms.ModelForm):
     """Each stored choice has a box of its own, so that a new label is never taken for a new choice."""
 
-    optional_notes = {"new_options": "選択する項目の場合のみ"}
+    optional_notes = {"new_options": "選択する項目の場合のみ", "options": "下の欄で変更します"}
 
     new_options = forms.CharField(
         label="追加する選択肢", required=False, widget=area(4), help_text="1行に1つずつ入力します。"
@@ -41,7 +41,7 @@ class CustomFieldForm(forms.ModelForm):
         else:
             del self.fields["is_retired"]
         boxes = [_box_name(option) for option in self.instance.options]
-        self.order_fields(["register", "label", "kind", "hint", *boxes, "retired_options", "new_options"])
+        self.order_fields(["register", "label", "kind", "hint", "options", *boxes, "retired_options", "new_options"])
 
     def _prepare_edit(self) -> None:
         field = self.instance
@@ -58,6 +58,8 @@ class CustomFieldForm(forms.ModelForm):
             box = forms.CharField(label=f"選択肢{number}", max_length=LONGEST_LABEL, initial=option["label"])
             self.fields[_box_name(option)] = box
         if field.options:
+            self.fields["options"] = forms.CharField(label="現在の選択肢", disabled=True, required=False)
+            self.initial["options"] = OptionsField.in_words(field.options)
             self.fields["retired_options"] = forms.MultipleChoiceField(
                 label="使用を終了する選択肢",
                 choices=list(field.option_labels.items()),

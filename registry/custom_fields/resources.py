@@ -1,10 +1,10 @@
 """The custom fields as columns of a register's export and import."""
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 
 from common.text import name_key
 from common.values import listed
-from exchange.cells import Choice, Choices, Text, plain
+from exchange.cells import Choice, Choices, Text, UnknownValueError, plain
 from exchange.columns import Column
 from exchange.drafts import Draft
 from exchange.importing.values import words_to_choose
@@ -24,6 +24,13 @@ class CustomColumn(Column):
         former_labels = [state.label for state in former_states]
         widget = _widget(field, former_states)
         super().__init__(field.name, field.label, widget, note="。".join(filter(None, notes)), also=former_labels)
+
+    def save(self, instance: Draft, row: Mapping[str, object], is_m2m: bool = False, **kwargs: object) -> None:
+        try:
+            super().save(instance, row, is_m2m, **kwargs)
+        except UnknownValueError as error:
+            advice = "新しい選択肢は、マスタ管理の「独自項目」で追加してから、再確認してください。"
+            raise ValueError(f"{error}。{advice}") from error
 
     def _keeps_standing(self, draft: Draft) -> bool:
         """A choice may be called 「－」, which the reader takes for an empty cell."""

@@ -25,9 +25,9 @@ def boxes(fields: Iterable[CustomField], values: Values) -> list[CustomBox]:
     return [CustomBox(field.name, field.label, field.text_in(values), field.is_public) for field in printed]
 
 
-def rows(custom_boxes: Sequence[CustomBox]) -> list[Row]:
+def rows(custom_boxes: Sequence[CustomBox], blank: str = "") -> list[Row]:
     wording = {"labels": {box.name: box.label for box in custom_boxes}, "blanks": {}}
-    filler = Filler({box.name: box.text for box in custom_boxes}, {"wording": wording})
+    filler = Filler({box.name: box.text or blank for box in custom_boxes}, {"wording": wording})
     return [filler.text_row(box.name) for box in custom_boxes]
 
 

@@ -29,6 +29,8 @@ def browser(user):
 def served(response):
     """Return what the page's main form posts untouched."""
     (form,) = html.fromstring(response.text).xpath("//form[@data-guard]")
+    for blank in form.xpath(".//input[@type='radio'][@value=''][@checked]"):
+        blank.set("type", "hidden")  # lxml would post "on"
     values = {}
     for name, value in form.form_values():
         values.setdefault(name, []).append(value)

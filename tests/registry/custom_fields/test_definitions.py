@@ -29,7 +29,8 @@ def test_a_definition_needs_a_label_of_its_own_and_fitting_choices(office):
     ]:
         assert words in send(office, page, **right | wrong).text, wrong
     assert send(office, page, **right).status_code == 303
-    assert CustomField.objects.get(label="保存期間").option_labels == {"c1": "5年", "c2": "10年"}
+    field = CustomField.objects.get(label="保存期間")
+    assert "5年、10年" in office.get(reverse("view_master", args=["custom-fields", field.pk])).text
 
 
 def test_only_a_public_value_is_part_of_a_files_entry(office):

@@ -94,14 +94,17 @@ def test_a_towns_register_comes_back_without_a_difference(office):
     assert "保存期間10年廃棄方法裁断、溶解" in printed
 
     exports = {}
-    for suffix, day in (("xlsx", timezone.localdate()), ("csv", later)):
-        content = office.get(reverse("activity_list"), {"export": suffix, "items": "all", "as_of": day}).getvalue()
+    for code, suffix, day in (("xlsx", "xlsx", timezone.localdate()), ("csv-cp932", "csv", later)):
+        content = office.get(reverse("activity_list"), {"export": code, "items": "all", "as_of": day}).getvalue()
         exports[f"出力.{suffix}"] = content
         assert outcome(upload(office, content, f"出力.{suffix}")) == ("ready", 0, 0, 3)
 
     assert edit_field(office, period, label="保存年限", option_c1="五年").status_code == 303
     for name, content in {**exports, "登録簿.csv": table(*ROWS, header=HEADER)}.items():
         assert outcome(upload(office, content, name)) == ("ready", 0, 0, 3), name
+
+    unknown = upload(office, table([*ROWS[2][:6], "永年"], header=HEADER[:7]))
+    assert "マスタ管理の「独自項目」で追加" in office.get(reverse("view_import", args=[unknown.pk])).text
 
     unaware = table([*ROWS[2][:3], "還付と充当", "R6.4.1"], header=[*HEADER[:4], "変更年月日"])
     assert confirm(office, upload(office, unaware)) == ("applied", 0, 1, 0)

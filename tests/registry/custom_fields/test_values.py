@@ -252,6 +252,6 @@ def test_labels_hints_choices_and_values_stay_text(kind, office):
     for markup in [sheet_html(kind.sheet, version), refused.text, *(office.get(page).text for page in pages)]:
         assert "<x-y" not in markup
         assert words in html.fromstring(markup).text_content()
-    for table in (f"{listed}?export=csv&items=all", reverse("public_register_csv", args=[kind.public])):
+    for table in (f"{listed}?export=csv-utf8&items=all", reverse("public_register_csv", args=[kind.public])):
         rows = csv.reader(office.get(table).getvalue().decode("utf-8-sig").splitlines())
         assert [cell[0] for row in rows for cell in row if words in cell] == ["'"] * 4

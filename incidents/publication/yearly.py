@@ -25,7 +25,7 @@ class Line:
 # The columns of a case that the table and what is looked at before it goes out read: a case has four times as many.
 _READ = (
     "kind__name", "status", "occurred_on", "actor", "actor_note", "summary", "public_summary", "cause", "publication",
-    "has_private_note", "channel", "recipient", "leakage",
+    "has_private_note", "channel", "recipient", "leakage", "cause_certainty",
 )  # fmt: skip
 
 

@@ -98,9 +98,12 @@ class Comparison:
 
 
 def _in_turn(sides: Sequence[Callable[[], Cost]], rounds: int) -> list[tuple[Cost, ...]]:
-    """Return the costs of each side, after one round that warms up."""
-    measured = [[side() for side in sides] for _ in range(rounds + 1)]
-    return list(zip(*measured[1:], strict=True))
+    """Return the costs of each side, after a warm-up unless there is only one round."""
+    if rounds > 1:
+        for side in sides:
+            side()
+    measured = [[side() for side in sides] for _ in range(rounds)]
+    return list(zip(*measured, strict=True))
 
 
 def _times(costs: Sequence[Cost]) -> list[float]:

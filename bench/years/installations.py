@@ -1,12 +1,13 @@
 """A throw-away installation with a process of its own, so that two can be measured in turn.
 
-Its process imports this module before Django is set up, so it imports no model.
+Its process imports this module before it has its own environment, so no import here may read a setting.
 """
 
 import gc
 import os
 import shutil
 import subprocess
+import sys
 import tempfile
 from collections.abc import Callable, Iterator
 from concurrent.futures import ProcessPoolExecutor
@@ -18,9 +19,8 @@ from uuid import uuid4
 
 import django
 from django.conf import settings
+from django.core.exceptions import ImproperlyConfigured
 from django.db import connection
-
-from bench.processes import MANAGE
 
 P = ParamSpec("P")
 T = TypeVar("T")
@@ -51,7 +51,7 @@ class BenchInstallation:
 
     def manage(self, *arguments: str) -> None:
         """Run a command as the operator would."""
-        command = [*MANAGE, *arguments]
+        command = [sys.executable, str(settings.BASE_DIR / "manage.py"), *arguments]
         subprocess.run(command, env=self.environment, check=True, stdout=subprocess.DEVNULL)  # noqa: S603
 
     def stop(self) -> None:
@@ -84,6 +84,8 @@ def _execute(statement: str) -> None:
 
 
 def _set_up(environment: dict[str, str]) -> None:
+    if settings.configured:
+        raise ImproperlyConfigured("An import has loaded the settings, which lead to the municipality's own data.")
     os.environ.clear()
     os.environ.update(environment)
     django.setup()

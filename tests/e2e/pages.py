@@ -767,7 +767,10 @@ def of_the_admin():
         if table.view_action != "admin":
             rows = rules.permitted(rows, person(reader), table.view_action)
         if rows.exists():
-            found += [Page(f"{name}_{page}", reader, [rows.first().pk]) for page in ("change", "history")]
+            # Only a history with changes has long cells.
+            changed = rows.filter(pk__in=model.history.filter(history_type="~").values("id"))
+            row = changed.first() or rows.first()
+            found += [Page(f"{name}_{page}", reader, [row.pk]) for page in ("change", "history")]
     return found
 
 

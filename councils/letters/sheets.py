@@ -8,6 +8,7 @@ from django.urls import reverse
 from common.wareki import format_date
 from councils.agenda.agenda import fullwidth
 from councils.letters.drafting import SECTIONS
+from councils.letters.queries import DECISIONS
 from councils.models import CouncilLetter, LetterKind
 from dispatches.papers import PaperStatus
 from files.gate.services import outgoing_content
@@ -100,6 +101,12 @@ def _placeholders(layout: Layout) -> Mapping[str, str]:
     return {name: label for name, label in _PLACES.items() if name != "citation"}
 
 
+def _part_fault(layout: Layout, path: tuple[str, ...], text: str) -> str:
+    if path[-1] in DECISIONS:
+        return "結論の初期値には、差込み項目を使えません。かっこを削除して、文字をそのまま入力してください。"
+    return ""
+
+
 def _sample(layout: Layout) -> Values:
     texts = dict.fromkeys(_sections_of(layout), "（見本の文）")
     return texts | {
@@ -129,6 +136,7 @@ def register_letters() -> None:
             issued=Issued(CouncilLetter, Q(status=PaperStatus.ISSUED)),
             sample=_sample,
             placeholders=_placeholders,
+            part_fault=_part_fault,
             part_labels=_PART_LABELS,
         )
         register(sheet)

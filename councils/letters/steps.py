@@ -20,6 +20,8 @@ from files.gate.queries import flagged
 from history.facts import REFRESH, summary
 from web.steps import Button, Link, Step
 
+_DRAFT_LABELS = {LetterKind.CONSULTATION: "諮問書を作成", LetterKind.OPINION: "答申書を作成"}
+
 
 def letter_steps(letter: CouncilLetter) -> list[Step]:
     """Return the steps as the secretariat sees them. A letter that no longer counts has none."""
@@ -145,7 +147,7 @@ class MeetingLetters:
 
     def _to_begin(self, step: Step, line: Line, kind: LetterKind) -> Step:
         meeting = line.item.meeting
-        button = Button(f"{kind.label}を作成", reverse(DRAFT_ACTIONS[kind], args=[line.item.pk]))
+        button = Button(_DRAFT_LABELS[kind], reverse(DRAFT_ACTIONS[kind], args=[line.item.pk]))
         if kind == LetterKind.OPINION and line.outcome and line.outcome.expects_opinion:
             return replace(step, note="審議の結果と条件から作成します。", button=button)
         if kind == LetterKind.CONSULTATION and meeting.status != MeetingStatus.CLOSED:

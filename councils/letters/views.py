@@ -10,6 +10,7 @@ from django.urls import reverse
 from django.views.decorators.http import require_GET
 
 from common.publication import pending_note
+from common.repeated_reads import shares_reads
 from common.views import go_to
 from councils.letters import drafting, forms, obstacles, queries
 from councils.letters.services import drafts, issues, publication
@@ -34,6 +35,7 @@ _ACTIONS = ["edit_council_letter", "drop_council_letter", "undo_opinion_confirma
 
 
 @require_GET
+@shares_reads
 def view_councilletter(request: SignedInRequest, pk: int) -> HttpResponse:
     letter = rules.find(_LETTERS.with_dispatch(), request.user, "view_councilletter", pk=pk)
     context = {

@@ -142,7 +142,7 @@ def test_a_consultation_goes_over_two_meetings_to_its_published_opinion_with_not
     follow_task(w.secretary, "opinions_to_publish", "公開")
 
     key = opinion.publication.key
-    printed = "".join(text_of(Client().get(reverse("public_opinion_pdf", args=[key])).content).split())
+    printed = "".join(text_of(Client().get(reverse("public_opinion_pdf", args=[key])).getvalue()).split())
     expected = [TITLE, "付け見本第7号で受けた諮問第１号", CONDITIONS, f"{w.meeting}（継続審議）", str(second), "見本甲"]
     assert [words for words in expected if words not in printed] == []
     word = visitor.client.get(reverse("export_council_letter", args=[opinion.pk])).getvalue()

@@ -10,7 +10,7 @@ from common.wareki import format_date
 from councils.keeping import UPLOADS
 from councils.letters import drafting, obstacles, queries
 from councils.meetings.locks import locked_meeting
-from councils.models import AgendaItem, CouncilLetter, LetterKind
+from councils.models import AgendaItem, Consultation, CouncilLetter, LetterKind
 from dispatches import kinds
 from dispatches.models import Dispatch
 from dispatches.services import approvals, issues
@@ -46,7 +46,9 @@ def draft_council_letter(
         if existing.is_draft and existing.organ == organ and upload is None:
             return existing
         raise DomainError(f"{existing}は、既にあります。会議のページから開き、編集または訂正してください。")
-    letter = CouncilLetter(kind=kind, consultation_id=item.consultation_id, item=item, organ=organ, paper_day=on)
+    letter = CouncilLetter(
+        kind=kind, consultation=Consultation.objects.get(items=item), item=item, organ=organ, paper_day=on
+    )
     drafting.fill(letter, {})
     _attach(letter, upload, actor)
     letter.store_as(actor, action=action)

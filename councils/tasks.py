@@ -6,7 +6,7 @@ from datetime import date, timedelta
 from typing import Any
 
 from django.db.models import Count, Exists, F, IntegerField, Max, OuterRef, Q, QuerySet, Subquery, Value
-from django.db.models.functions import Coalesce, Least, TruncDate
+from django.db.models.functions import Coalesce, Greatest, Least, TruncDate
 from django.urls import reverse, reverse_lazy
 
 from common.countdown import Countdown
@@ -25,6 +25,7 @@ from councils.models import (
     Attendance,
     BlockKind,
     BodyKind,
+    Consultation,
     CouncilLetter,
     Distribution,
     FollowUp,
@@ -256,6 +257,11 @@ class LettersToCorrect(CouncilLetters):
     button = "確認"
     actions = ("draft_opinion",)
     detail = LETTER_OUTDATED
+    arose = Greatest(
+        last_written(CouncilLetter),
+        last_of(Consultation.history.filter(id=OuterRef("consultation"))),
+        Coalesce(last_of(Outcome.history.filter(item=OuterRef("item"))), last_written(CouncilLetter)),
+    )
 
     def rows(self) -> QuerySet:
         drafts = CouncilLetter.objects.filter(status=DispatchStatus.DRAFT)

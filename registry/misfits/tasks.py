@@ -65,6 +65,9 @@ class Misfits(TaskSource):
     def task(self, row: Line) -> Task:
         return row.task
 
+    def reminded_url(self, task: Task) -> str:
+        return task.url.partition("&task=")[0]
+
 
 class WatchedMisfits(Misfits):
     """The office sees those of all departments."""

@@ -94,7 +94,8 @@ class Officer:
     def home(self):
         """Return the verbs of the request's tasks, and the states under which it is awaited."""
         inbox = inbox_of(self.desk.people.clerk, timezone.localdate())
-        own, awaited = ([row.task for row in pile.rows if row.task.title == str(self.case)] for pile in inbox)
+        piles = ([deed.task for row in pile.rows for deed in (row, *row.following)] for pile in inbox)
+        own, awaited = ([task for task in pile if task.title == str(self.case)] for pile in piles)
         return [task.verb for task in own], [task.state[1] for task in awaited]
 
     def figures(self):

@@ -19,7 +19,7 @@ from tests.councils.factories import TermFactory, an_amendment, meeting_of
 from tests.councils.sittings import told
 from tests.incidents import factories as leaks
 from tests.reverses.pairs import REASON, start
-from tests.reverses.tables import assessments, audits, councils, incidents, proposals, records, reports
+from tests.reverses.tables import assessments, audits, council_letters, councils, incidents, proposals, records, reports
 from tests.reverses.tables.complaints import nothing
 from tests.reverses.ward import DAY
 from tests.tasks import cases, owed_cases
@@ -108,10 +108,21 @@ def abolition_ahead(w):
     abolish_activity(w.version, on=DAY + timedelta(days=10), reason=REASON, actor=w.office)
 
 
+@start(proposals.awaiting_head)
+def head_left(w):
+    w.head.store_as(SYSTEM, action="edit_organization", is_active=False)
+
+
+@start(council_letters.opinion_issued)
+def opinion_outdated(w):
+    outcomes.undo_outcome(w.letter.item.outcome, reason=REASON, actor=SYSTEM)
+
+
 AGED_CASES = [
     *cases.CASES,
     Case("administration.ExposuresToReview", left_by_an_upgrade, "office"),
     Case("administration.LayoutsToAdopt", nothing, "office"),
+    Case("administration.MissingAccounts", head_left, "admin"),
     Case("assessments.Assessments", assessments.work, "clerk"),
     Case("assessments.PublicRoundsToCorrect", hearing_moved, "office"),
     Case("assessments.WorksWithoutActivity", assessments.started, "clerk"),
@@ -119,6 +130,10 @@ AGED_CASES = [
     Case("audits.TrailFaults", trail_forged, "auditor"),
     Case("councils.AmendmentsUnderWay", amendment_drafted, "secretary"),
     Case("councils.CarriedItems", item_put_off, "secretary"),
+    Case("councils.LetterDrafts", council_letters.opinion_drafted, "secretary"),
+    Case("councils.LettersToCorrect", opinion_outdated, "secretary"),
+    Case("councils.OpinionsToDraft", council_letters.answered, "secretary"),
+    Case("councils.OpinionsToPublish", council_letters.opinion_issued, "secretary"),
     Case("councils.MinutesToCorrect", place_corrected, "secretary"),
     Case("councils.PapersToReport", meeting_ahead, "secretary"),
     Case("councils.ProposalsToAccept", two_meetings_ahead, "office"),

@@ -69,6 +69,7 @@ NOT_DRIVEN = {
     "incidents.ReportsToComplete": "a further 確報 settles it; tests/incidents/test_promises.py follows it",
     "administration.LayoutsToAdopt": "tests/administration/test_layout_pages.py follows it to the adoption",
     "administration.ExposuresToReview": "an earlier release leaves it; tests/files/gate/test_exposures.py follows it",
+    "administration.MissingAccounts": "its form is in the admin; test_given.py sends it",
     "audits.TrailFaults": "a forged row is mended by a restore on the server",
     **owed_cases.NOT_DRIVEN,
     "file_register.FileDutiesOfTheOffice": _WATCHED,
@@ -428,15 +429,8 @@ def method_undecided(w):
     publishing_by("undecided")
 
 
-@start(proposals.awaiting_head)
-def head_left(w):
-    w.head.store_as(SYSTEM, action="edit_organization", is_active=False)
-
-
-A_HEAD = {"user": "見本 other_head", "valid_from": str(DAY), "change_reason": REASON}
 A_PERSON = {"people*number": ["11", "", ""], "people*name": ["見本", "", ""]}
 OVERSIGHT = [
-    Case("administration.MissingAccounts", head_left, "admin", press=["保存"], typed=A_HEAD),
     Case("administration.AccessChanges", own_role_asked, "second"),
     Case("assessments.Assessments", assessment_submitted, "office"),
     Case("audits.Findings", audits.settled, "clerk"),

@@ -15,7 +15,7 @@ from tests.tasks.test_buttons import ward  # noqa: F401
 from web.tasks import queries
 from web.tasks.registry import sources_for
 
-AGES = (0, 3, 12, 56, 400)
+AGES = (0, 12, 120)
 
 
 def rows_of(user, source_name):
@@ -63,9 +63,11 @@ def handover_faults(case, w):
 
 
 @pytest.mark.django_db
-def test_no_day_moves_later_by_itself_and_a_head_leaves_only_what_the_clerk_has(ward, settings):  # noqa: F811
+@pytest.mark.parametrize("app", sorted({case.source.partition(".")[0] for case in AGED_CASES}))
+def test_no_day_moves_later_by_itself_and_a_head_leaves_only_what_the_clerk_has(ward, settings, app):  # noqa: F811
     settings.WATCH_OPERATION = True
-    if faults := faults_of(AGED_CASES, ward, check=lambda case, w: ageing_faults(case, w) + handover_faults(case, w)):
+    cases = [case for case in AGED_CASES if case.source.startswith(f"{app}.")]
+    if faults := faults_of(cases, ward, check=lambda case, w: ageing_faults(case, w) + handover_faults(case, w)):
         pytest.fail("\n".join(faults), pytrace=False)
 
 

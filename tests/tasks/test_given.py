@@ -20,6 +20,7 @@ from tests.reverses.pairs import Start
 from tests.reverses.ward import build_ward
 from tests.tasks.cases import CASES
 from tests.tasks.driving import faults_of, without_memo
+from tests.visiting import Visitor
 from tests.wards import standing
 from web.tasks.unattended import IN_ITS_PLACE, NOBODY_MAY
 
@@ -82,8 +83,12 @@ def test_the_office_never_approves_for_a_department_but_has_a_head_registered(wa
     assert not rules.may_on(ward.office, "approve_proposal", proposal)
     (vacancy,) = tasks(ward.admin, "missing_accounts")
     assert (task.is_awaited, proposal.title in repr(vacancy)) == (True, False)
-    assert vacancy.url.endswith(f"?department={department.pk}&role=head")
-    person(Role.HEAD, department)
+    client = Visitor(ward.admin).client
+    offered = client.get(vacancy.url).context["adminform"].form.initial
+    client.post(
+        vacancy.url,
+        {key: offered[key] for key in ("department", "role")} | {"user": ward.other_head.pk, "change_reason": "兼務"},
+    )
     assert tasks(ward.office, "to_approve") == tasks(ward.admin, "missing_accounts") == []
 
 

@@ -45,7 +45,8 @@ class Alert:
     @property
     def subject(self) -> str:
         """Tells it from other tasks, and stays when its row is edited."""
-        return f"{self.source.code} {getattr(row_of(self.item) or self.item, 'pk', '')} {self.task.url}"
+        url = self.source.reminded_url(self.task)
+        return f"{self.source.code} {getattr(row_of(self.item) or self.item, 'pk', '')} {url}"
 
     @property
     def keys(self) -> set[str]:

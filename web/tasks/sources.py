@@ -244,6 +244,10 @@ class TaskSource:
         """How many days before a deadline its reminders come."""
         return [WEEK]
 
+    def reminded_url(self, task: Task) -> str:
+        """Return the URL under which its reminders are recorded. Under a new one they would be sent again."""
+        return task.url
+
     def notice_name(self, item: Any, title: str) -> str:
         """`title` as it leaves by mail or in a calendar file: with the row's `outside_name`, where it has one."""
         row = row_of(item)

@@ -2,7 +2,7 @@
 
 from collections.abc import Sequence
 from dataclasses import dataclass
-from functools import reduce
+from functools import cache, reduce
 from operator import or_
 from typing import Any
 
@@ -127,16 +127,18 @@ def awaits_execution() -> Exists:
 
 def with_waits(rows: QuerySet[DisclosureRequest]) -> QuerySet[DisclosureRequest]:
     """The requests with `waits_for`, a code of WAITS; empty for closed ones."""
-    cases = [When(point.stands(), then=Value(point.code)) for point in POINTS]
-    return rows.annotate(
-        waits_for=Case(
-            When(status=RequestStatus.CLOSED, then=Value("")),
-            *cases,
-            When(status=RequestStatus.OPEN, then=Value(UNDECIDED)),
-            When(awaits_execution(), then=Value(EXECUTE)),
-            default=Value(DONE),
-            output_field=CharField(),
-        )
+    return rows.annotate(waits_for=_first_open_point())
+
+
+@cache  # it is the same for every query, and costly to put together
+def _first_open_point() -> Case:
+    return Case(
+        When(status=RequestStatus.CLOSED, then=Value("")),
+        *(When(point.stands(), then=Value(point.code)) for point in POINTS),
+        When(status=RequestStatus.OPEN, then=Value(UNDECIDED)),
+        When(awaits_execution(), then=Value(EXECUTE)),
+        default=Value(DONE),
+        output_field=CharField(),
     )
 
 

@@ -17,7 +17,7 @@ from organization.models import Role, User
 from records.contracts import yearly_contracts
 from records.contracts.services import renewals
 from records.proposals.services.steps import request_approval
-from tests.audits.factories import found
+from tests.audits.factories import eight_items, found, planned
 from tests.disclosures import standing
 from tests.file_register import factories as files
 from tests.home.dashboards import tasks
@@ -109,12 +109,11 @@ def test_an_appeal_that_is_only_counted_is_no_task_even_after_an_upgrade():
 
 
 def test_a_refused_step_leaves_the_badge(department):
-    draft = activity_draft(department)
-    activity_draft(department, name="二つ目の業務")
-    type(draft)._base_manager.filter(pk=draft.pk).update(purpose="", items=[])
-    client = Visitor(person(Role.CLERK, department)).client
+    eight_items()
+    audit = planned(department)
+    client = Visitor(person(Role.AUDITOR)).client
     client.get(reverse("home"))
-    response = client.post(reverse("submit_activity", args=[draft.pk]))
-    draft.refresh_from_db()
-    assert (response.status_code, draft.status) == (303, "draft")
-    assert "ホーム（要対応 2件）" in client.get(reverse("proposal_list")).text
+    response = client.post(reverse("settle_audit", args=[audit.pk]))
+    audit.refresh_from_db()
+    assert (response["Location"], audit.status) == (audit.get_absolute_url(), "planned")
+    assert "ホーム（要対応 1件）" in client.get(response["Location"]).text

@@ -59,13 +59,18 @@ def amendment_drafted(w):
 
 @start(nothing)
 def renewal_emptied(w):
-    store(RenewalBatch(department=w.department, written_by=w.clerk))
+    store(RenewalBatch(fiscal_year=2026, department=w.department, written_by=w.clerk))
 
 
 @start(incidents.answered)
 def final_left_open(w):
     report = leaks.sent(w.incident, StatementKind.FINAL, DAY, law="act")
     store(StatementSection(statement=report, key="cause", heading="原因", text="不明（理由：調査中）", position=1))
+
+
+@start(incidents.answered)
+def left_for_the_batch(w):
+    w.incident.store_as(w.office, action="decide_publication", publication="batch", publication_ground=REASON)
 
 
 @start(councils.published)
@@ -142,7 +147,7 @@ AGED_CASES = [
     Case("disposal.ListsUnderWay", owed_cases.listed, "office"),
     Case("disposal.ListsWithoutDue", listed_without_a_day, "office"),
     Case("file_register.FileDutiesOfTheOffice", cases.counted, "clerk"),
-    Case("incidents.PublicationsToDo", cases.closed_with_a_measure, "office"),
+    Case("incidents.PublicationsToDo", left_for_the_batch, "office"),
     Case("incidents.ReportsToComplete", final_left_open, "office"),
     Case("operations.AttackKinds", left_by_an_upgrade, "office"),
     Case("operations.ItemsWithoutRegister", left_by_an_upgrade, "office"),

@@ -62,6 +62,7 @@ def handover_faults(case, w):
     return [f"{case}: neither the head nor the clerk has {key}" for key in lost]
 
 
+@pytest.mark.sweep
 @pytest.mark.django_db
 @pytest.mark.parametrize("app", sorted({case.source.partition(".")[0] for case in AGED_CASES}))
 def test_no_day_moves_later_by_itself_and_a_head_leaves_only_what_the_clerk_has(ward, settings, app):  # noqa: F811

@@ -55,6 +55,7 @@ class ChangeForm(MasterForm):
         if self.timeline.rows_after(self.timeline.shown.valid_from or date.min):
             choices = [("change", "同じ項目を変更する"), ("keep", "登録済みの内容のままにする")]
             self.fields["later_periods"] = question("変更日より後に始まる期間", choices, required=False)
+            self.optional_notes = self.optional_notes | {"later_periods": "該当する期間があるときは必須"}
         self.fields.pop(REASON, None)
         self.fields[REASON] = forms.CharField(label="変更の理由", help_text="変更履歴に記録されます。")
 

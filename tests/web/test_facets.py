@@ -10,7 +10,7 @@ from lxml import html
 from openpyxl import load_workbook
 
 from bench.pages import rows_a_page
-from common.tables.reading import read_book
+from common.tables.reading import read_book, read_table
 from disclosures.models import Look, RequesterIdentity
 from organization.models import Role
 from tests.incidents.factories import IncidentKindFactory, reported
@@ -132,7 +132,9 @@ def test_files_and_json_have_the_same_rows_and_state_their_conditions(office):
     assert conditions[2:] == [("条件", "所管課から報告"), ("条件", "部：区民部"), ("件数", 2)]
     assert [sheet.name for sheet in read_book("a.xlsx", content).sheets] == ["事故"]
     answer = get(office, f"{query}&format=json").json()
-    assert [tuple(answer["columns"]), *(tuple(one or None for one in row.values()) for row in answer["rows"])] == rows
+    shown = read_table("a.xlsx", content)
+    assert answer["columns"] == list(rows[0])
+    assert [list(row.values()) for row in answer["rows"]] == [list(row.cells) for row in shown.rows]
     assert answer["columns"] == get(office, "format=json").json()["columns"]
     chosen = get(office, "columns=部&columns=要配慮個人情報&format=json").json()["rows"][0]
     assert chosen == {"件名": "丙", "要配慮個人情報": "未確認", "部": "教育部"}

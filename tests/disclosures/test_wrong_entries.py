@@ -10,6 +10,7 @@ from django.urls import reverse
 from django.utils import timezone
 
 from audits.models import IndexedChange
+from audits.trail import indexing
 from disclosures.appeals.services.course import file_appeal
 from disclosures.appeals.services.parties import Person, edit_address, join_appeal
 from disclosures.cases.services.receiving import correct_request_day, strike_out_request
@@ -107,6 +108,7 @@ def test_all_that_has_not_left_goes_with_it_and_the_trail_still_reads(office):
     assert not groups(clerk, ON)
     assert list(verifying.verify()) == []
     auditor = signed_in(Role.AUDITOR)
+    indexing.complete()
     assert case.number in auditor.get(reverse("change_list"), WHY).text
     assert IndexedChange.objects.filter(action="strike_out_request").count() > 8
     for register, pk in (("disclosurerequest", case.pk), ("letter", letter.pk)):

@@ -6,6 +6,7 @@ import pytest
 from django.urls import reverse
 from django.utils import timezone
 
+from audits.trail import indexing
 from common import fiscal_year
 from common.wareki import format_date
 from file_register.services import publish_file_entry
@@ -167,6 +168,7 @@ def test_a_reported_contract_that_never_began_is_called_off_after_its_day(ward, 
     assert not MissingCertificates(OUTSOURCING).rows(MAY)
     assert made.the_record(proposal).reported_on == TODAY
     assert believed(OUTSOURCING.model, day=APRIL, at=before).count() == 1
+    indexing.complete()
     assert "遡っての取りやめ" in text(Visitor(person(Role.AUDITOR)).open(reverse("unusual_changes")))
 
 

@@ -153,7 +153,7 @@ def _send_statement(incident: Incident, kind: str, law: str, day: date) -> None:
 
 
 def reported_proposal(department: Department, day: date) -> Proposal:
-    """Its outsourcing lasts a month, so that the years add nothing to what is in force."""
+    """File an outsourcing that lasts a month, so that the years add nothing to what is in force."""
     activity = ActivityVersion.objects.as_of(day).filter(department=department).earliest("pk")
     proposal = drafting.create_proposal(title=TEXT, department=department, token=uuid4(), actor=SYSTEM)
     (record,) = drafting.add_records(proposal, kind=OUTSOURCING, activities=[activity], token=uuid4(), actor=SYSTEM)
@@ -176,7 +176,7 @@ def reported_proposal(department: Department, day: date) -> Proposal:
 
 
 def published_meeting(department: Department, day: date) -> Meeting:
-    """Its minutes have the utterances of the demo's real minutes."""
+    """Hold a meeting whose minutes have the utterances of the demo's real minutes."""
     speeches = list(Utterance.objects.order_by("position").values("speaker", "text"))
     term = Term.objects.filter(body__key="council").earliest("pk")
     meeting = meetings.create_meeting(

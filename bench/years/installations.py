@@ -29,7 +29,7 @@ _INHERITED = ("PATH", "HOME", "LANG", "LC_", "TMPDIR", "PG", "PYTHON")
 
 
 class BenchInstallation:
-    """Its keys and files are in `folder`, and so is its database unless `database` names one in PostgreSQL."""
+    """Keeps its keys and files in `folder`, and also its database unless `database` names one in PostgreSQL."""
 
     def __init__(self, folder: Path, database: str) -> None:
         self.folder = folder

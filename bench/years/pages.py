@@ -46,7 +46,7 @@ class Visit:
 
 
 def visits() -> list[Visit]:
-    """Those that write come last."""
+    """Return all visits, with those that follow a write at the end."""
     found = [visit for username in ROLES for visit in _of_role(username)]
     return [*found, *_of_office(), *_after_writes()]
 

@@ -8,7 +8,7 @@ from collections.abc import Mapping, Sequence
 from datetime import date
 from typing import Any
 
-from django.db.models import QuerySet
+from django.db.models import Exists, QuerySet
 
 from common.business_number import BusinessNumberError, parse
 from common.wareki import PartialDate, format_date
@@ -19,7 +19,7 @@ from printing.cells import Filler, Values
 from printing.sheets import Sheet, register
 from registry import links
 from registry.custom_fields import sheets as custom_sheets
-from registry.models import ActivityVersion, with_forms
+from registry.models import ActivityVersion, CustomField, with_forms
 
 CODE = "activity"
 TEMPLATE = "registry/_sheet_activity.html"
@@ -81,6 +81,7 @@ def values(version: ActivityVersion) -> Mapping[str, Any]:
 def printable() -> QuerySet:
     """The versions with what their sheets need, in statements that do not grow with their number."""
     rows = ActivityVersion.objects.with_first_registered_on()
+    rows = rows.annotate(has_custom_fields=Exists(CustomField.objects.all()))
     return rows.select_related("activity", "department__parent").prefetch_related(with_forms()).order_by("pk")
 
 

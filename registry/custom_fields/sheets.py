@@ -49,6 +49,8 @@ def complete(versions: Sequence[FiledVersion], today: date) -> None:
 
 
 def _printed_fields(versions: Sequence[FiledVersion]) -> dict[int, list[CustomField]]:
+    if not getattr(versions[0], "has_custom_fields", True):  # as `registry.sheets.printable` has read it
+        return {version.pk: [] for version in versions}
     present = defined_fields(versions[0].REGISTER)
     found = {version.pk: present for version in versions}
     registered = [version for version in versions if version.status == ActivityStatus.REGISTERED]

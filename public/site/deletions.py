@@ -11,11 +11,15 @@ from dataclasses import replace
 from django.apps import apps
 from django.utils import timezone
 
+from file_register.models import PersonalFileVersion
 from history.past import tables_at
+from public import activities, files
+from public.entries import Ref
 from public.models import SiteExport
 from public.setting import Setting
 from public.site import catalog
 from public.site.catalog import Item
+from registry.models import ActivityVersion
 
 
 def pages_with_deletions(export: SiteExport, changed: Set[str], setting: Setting) -> set[str]:
@@ -25,18 +29,32 @@ def pages_with_deletions(export: SiteExport, changed: Set[str], setting: Setting
         return found
     # Today's policy holds on both sides, because a field that is no longer public is a removal of its own.
     then = replace(setting, today=timezone.localdate(export.exported_at))
+    corrected = set(_corrected_entries(export))
     for source in catalog.PUBLICATIONS:
         if changed.isdisjoint(catalog.listing(setting, [source])):
             continue
         with tables_at(export.exported_at, apps.get_models(), subject=export):
             before = {item.url: item for item in source(then) if item.url in changed}
-        found |= {item.url for item in source(setting) if item.url in before and loses_words(before[item.url], item)}
+        for item in source(setting):
+            if item.url in before and loses_words(before[item.url], item, was_corrected=item.url in corrected):
+                found.add(item.url)
     return found
 
 
-def loses_words(before: Item, after: Item) -> bool:
+def _corrected_entries(export: SiteExport) -> Iterator[str]:
+    """Yield the URLs of the entries that were corrected since the export, which a later version would conceal."""
+    for kind, model, action, token in (
+        (activities.KIND, ActivityVersion, "correct_activity", "activity__token"),
+        (files.KIND, PersonalFileVersion, "correct_personal_file", "file__token"),
+    ):
+        corrections = model.history.filter(action=action, history_date__gte=export.exported_at)
+        for key in model.objects.filter(pk__in=corrections.values("id")).values_list(token, flat=True):
+            yield Ref(kind, key, "").url
+
+
+def loses_words(before: Item, after: Item, *, was_corrected: bool) -> bool:
     """A correction counts unless it only adds. A new version replaces words as a rule, so only a deletion counts."""
-    if before.edition != after.edition:
+    if before.edition != after.edition and not was_corrected:
         fields = zip(map(_letters, before.texts), map(_letters, after.texts), strict=True)
         return any(new != old and _is_within(new, old) for old, new in fields)
     old_texts = Counter(_texts_in([before.title, before.texts, before.facts]))

@@ -188,3 +188,15 @@ def test_a_correction_that_takes_words_out_is_as_urgent_as_a_withdrawal(office):
     correct_file_entry(file.file, on=LATER, actor=SYSTEM)
     (task,) = tasks(office, "site_update")
     assert task.state[1] == "至急"
+
+
+def test_a_later_change_leaves_a_correction_urgent(office):
+    file = published(registered_file(DepartmentFactory(), name="相談", purpose="見本太郎の相談")).version
+    publishing_by("files")
+    put_up()
+    end_transaction()
+    correct_personal_file(file, values={"purpose": "職員の相談"}, lock=file.lock, reason="誤記", actor=SYSTEM)
+    file.refresh_from_db()
+    changed_file(file, LATER, scope="納税義務者")
+    correct_file_entry(file.file, on=LATER, actor=SYSTEM)
+    assert pending() == [("changed", "相談", True)]

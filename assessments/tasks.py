@@ -42,6 +42,7 @@ class Assessments(TaskSource):
     is_computed, memo = True, code
     calendar = Calendar("assessments", title, 120, actions=actions)
     arose = first_written(AssessedWork)
+    has_further_steps = True
 
     def rows(self) -> QuerySet:
         return AssessedWork.objects.as_of(self.day)

@@ -92,6 +92,7 @@ class MeetingsAhead(Secretariats):
     calendar = Calendar("meetings", "会議", 40, actions=("view_meeting",))
     related = ["body", "convocation"]
     queryset = Meeting.objects.filter(status__in=[MeetingStatus.PREPARING, MeetingStatus.CONVENED, MeetingStatus.OPEN])
+    has_further_steps = True
 
     def read(self, rows: QuerySet) -> QuerySet:
         paper = MeetingPaper.objects.filter(item=OuterRef("items__pk"), is_removed=False)

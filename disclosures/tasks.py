@@ -137,6 +137,7 @@ class RequestsToDecide(OnOfficeDays):
     ordering = [F("due_on").asc(nulls_last=True), "-fiscal_year", "-serial"]
     queryset = DisclosureRequest.objects.filter(deadline_runs())
     arose = "received_on"
+    has_further_steps = True
 
     def read(self, rows: Any) -> QuerySet:
         return super().read(rows.with_statutory_maximum())
@@ -212,6 +213,7 @@ class RequestsToFinish(TaskSource):
     actions, counted_in, button, memo = ("close_request",), "request_list", "対応", code
     assumed_days = WEEK
     ordering = ["status", "fiscal_year", "serial"]  # withdrawals last
+    has_further_steps = True
 
     def rows(self) -> QuerySet:
         papers = Dispatch.objects.filter(kind=Letter.PAPER_KIND, status__in=(Status.DRAFT, Status.ISSUED))

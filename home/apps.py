@@ -45,6 +45,7 @@ class HomeConfig(AppConfig):
         rows_written.connect(follow_ward, sender=Ward)
         # The signal is sent only for applications with models.
         post_migrate.connect(follow_release, sender=apps.get_app_config("printing"))
+        post_migrate.connect(reminders.mark_upgrade, sender=apps.get_app_config("notices"))
         register_part(lambda ward: register_issued())  # after the parts of all apps, which write papers as issued
         issued_sheets.register()
         sheet_samples.register()

@@ -75,6 +75,7 @@ class ReportsOwed(TaskSource):
     related, is_computed = ["department__parent"], True
     queryset = may_owe(Incident.objects.all())
     arose = first_written(Incident)
+    has_further_steps = True
 
     def read(self, rows: QuerySet) -> list[Owing]:
         """First those whose day of knowing is not exact: more of their time may have run than it seems."""
@@ -140,6 +141,7 @@ class IncidentsToAccept(Incidents):
     verb, button = "事故の報告を受け付ける", "確認"
     actions = ("accept_incident",)
     list_url = reverse_lazy("incident_list", query={"status": IncidentStatus.REPORTED})
+    has_further_steps = True
 
 
 @register
@@ -151,6 +153,7 @@ class OwnIncidents(Incidents):
     actions, except_roles = ("edit_timeline",), [Role.OFFICE]
     list_url = reverse_lazy("incident_list", query={"todo": TO_FINISH})
     arose = first_written(Incident)
+    has_further_steps = True
 
     def read(self, rows: QuerySet) -> QuerySet:
         events, measures = (one.objects.in_use().filter(incident=OuterRef("pk")) for one in (TimelineEvent, Measure))
@@ -174,6 +177,7 @@ class IncidentsToClose(Incidents):
     verb, button, assumed_days = "事故の対応を進めて終了する", "対応", 30
     actions, list_url = ("close_incident",), reverse_lazy("incident_list", query={"status": IncidentStatus.OPEN})
     is_last_step = True
+    has_further_steps = True
 
 
 @register

@@ -75,6 +75,7 @@ class AppealsUnderWay(TaskSource):
     name = "{row}の審査請求"
     detail = "審理、裁決または裁決後の通知が残っています。"
     arose = Subquery(_LAST_EVENTS.order_by("-day")[:1])
+    has_further_steps = True
 
     def rows(self) -> QuerySet:
         decided = DisclosureRequest.objects.filter(~Q(status=RequestStatus.OPEN) | ~deadline_runs(), erased_on=None)

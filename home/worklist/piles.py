@@ -42,8 +42,9 @@ class Pile:
 
     @property
     def urls(self) -> list[tuple[str, str]]:
-        """Return the page and the form of each row that stands for a single task."""
-        return [(row.task.url, row.task.step_url) for row in self.rows if not (row.folded or row.following)]
+        """Return the page and the form of each row that a single step settles."""
+        rows = [row for row in self.rows if not (row.folded or row.following or row.source.has_further_steps)]
+        return [(row.task.url, row.task.step_url) for row in rows]
 
     @property
     def lists(self) -> dict[str, str]:

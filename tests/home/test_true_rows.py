@@ -117,3 +117,9 @@ def test_a_refused_step_leaves_the_badge(department):
     audit.refresh_from_db()
     assert (response["Location"], audit.status) == (audit.get_absolute_url(), "planned")
     assert "ホーム（要対応 1件）" in client.get(response["Location"]).text
+
+
+def test_no_step_takes_a_case_of_many_steps_off_the_badge(department):
+    leaks.reported(department, "200名分")
+    own = inbox_of(person(Role.OFFICE), timezone.localdate()).own
+    assert (own.total, own.urls) == (1, [])

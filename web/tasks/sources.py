@@ -112,11 +112,13 @@ class TaskSource:
     assumed_days = MONTH  # from its arrival to the target day (目安) of a task without a deadline
     # When the duty arose: a date field of the row, or an expression. By default its day, or else what the trail says.
     arose: str | Combinable = ""
+    has_further_steps = False  # a step usually leaves its case on the home, so the menu's count stays
     is_last_step = False  # it follows every other task of its case
     button, form = "開く", ""  # `form`: the route of the form that settles it, if that is not on its page
     list_url: Any = ""  # the list of all of them
     is_legal = False  # its days are the law's: its rows come first, and the head is reminded too
     announces_arrival = True  # a new task notifies whoever has it
+    announces_after_upgrade = False  # also in the first round, because the upgrade is what finds it
     is_urgent = False  # at the next round, even if the day's notice of new tasks has gone out
     calendar: Calendar | None = None
     has_later_dates = False  # `calendar_items` looks beyond `probe`, so the calendar always reads it

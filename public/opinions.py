@@ -12,11 +12,15 @@ from councils.minutes.editions import as_published
 from councils.models import CouncilLetter
 from files.gate.services import outgoing_file
 from files.services import content_of
+from history.memo import Memo
 from printing import sheets
 from public.councils import published_minutes
 from public.framing import for_everybody, inline_pdf, show, stored_download, today
+from search import words
 
+KIND = "opinions"
 LABEL = "審議会の答申書"
+_SEARCH_KEYS: Memo[dict[int, str]] = Memo(room=1)
 
 
 def url_of(opinion: CouncilLetter) -> str:
@@ -34,6 +38,19 @@ def texts_of(opinion: CouncilLetter) -> dict[str, str]:
         names += SECTIONS[opinion.kind]
     fields = [field for field in CouncilLetter._meta.fields if field.name in names]
     return {str(field.verbose_name): getattr(opinion, field.name) for field in fields}
+
+
+def search_keys() -> dict[int, str]:
+    """Return the folded text of each published opinion, the newest first. The texts are kept between searches."""
+    published = tuple(queries.published().values_list("pk", flat=True))
+    if not published:
+        return {}
+    return _SEARCH_KEYS.get(published, lambda: _folded_texts(published))
+
+
+def _folded_texts(keys: tuple[int, ...]) -> dict[int, str]:
+    letters = CouncilLetter.objects.in_bulk(keys)
+    return {pk: words.key(title_of(letters[pk]), *texts_of(letters[pk]).values()) for pk in keys}
 
 
 @for_everybody

@@ -55,7 +55,7 @@ class Hit:
 
 @dataclass(frozen=True)
 class Match:
-    """An incident or a set of minutes that was found. They pile up, so only `shown` reads their texts."""
+    """An incident, an opinion or a set of minutes that was found. They pile up, so only `shown` reads their texts."""
 
     kind: str
     kind_label: str
@@ -108,7 +108,7 @@ def find(text: str, setting: Setting, within: Register | None = None) -> Results
         other_words = topics.MINUTES.other_words(text)
         found = _still_public(published_minutes(), indexed[MINUTES], MINUTES, other_words, vocabulary)
         hits += [Match(MINUTES, _MINUTES_LABEL, pk, *reading) for pk, reading in found.items()]
-        hits += _opinions(readings)
+        hits += _opinion_matches(readings)
     return Results(hits, is_capped=sum(map(len, indexed.values())) >= MOST)
 
 
@@ -118,6 +118,7 @@ def shown(page: Sequence[Hit | Match], setting: Setting) -> list[Hit]:
     hits = [hit for hit in page if isinstance(hit, Hit)]
     hits += _incidents({match.identity: match for match in matches if match.kind == incidents.KIND}, setting)
     hits += _minutes({match.identity: match for match in matches if match.kind == MINUTES})
+    hits += _opinions({match.identity: match for match in matches if match.kind == opinions.KIND})
     order = [(hit.kind, hit.identity) for hit in page]
     return sorted(hits, key=lambda hit: order.index((hit.kind, hit.identity)))
 
@@ -223,29 +224,38 @@ def _of_minutes(minutes: Minutes, lines: list[tuple[str, str]], query: Query, of
     )
 
 
-def _opinions(readings: list[Reading]) -> Iterator[Hit]:
-    """A council gives few opinions, so they are read without an index."""
+def _opinion_matches(readings: list[Reading]) -> Iterator[Match]:
     readings = [(query, official) for query, official in readings if query.phrases]
     if not readings:
         return
-    for opinion in published_opinions():
+    for pk, words in opinions.search_keys().items():
+        if reading := _reading_in_key(words, readings):
+            yield Match(opinions.KIND, opinions.LABEL, pk, *reading)
+
+
+def _opinions(matches: dict[int, Match]) -> Iterator[Hit]:
+    if not matches:
+        return
+    for opinion in published_opinions().filter(pk__in=matches):
+        match = matches[opinion.pk]
         title = opinions.title_of(opinion)
-        texts = opinions.texts_of(opinion)
-        if reading := _reading_in([title, *texts.values()], readings):
-            query, official = reading
-            yield Hit(
-                name=title,
-                url=opinions.url_of(opinion),
-                title=marking.marked(title, query),
-                where=format_date(opinion.paper_day),
-                passages=marking.passages_of([Told(label, text) for label, text in texts.items()], query, title),
-                kind="opinions",
-                kind_label=opinions.LABEL,
-                identity=opinion.pk,
-                synonyms=official,
-            )
+        lines = [Told(label, text) for label, text in opinions.texts_of(opinion).items()]
+        yield Hit(
+            name=title,
+            url=opinions.url_of(opinion),
+            title=marking.marked(title, match.query),
+            where=format_date(opinion.paper_day),
+            passages=marking.passages_of(lines, match.query, title),
+            kind=opinions.KIND,
+            kind_label=opinions.LABEL,
+            identity=opinion.pk,
+            synonyms=match.synonyms,
+        )
 
 
 def _reading_in(texts: Iterable[str], readings: list[Reading]) -> Reading | None:
-    words = key(*texts)
+    return _reading_in_key(key(*texts), readings)
+
+
+def _reading_in_key(words: str, readings: list[Reading]) -> Reading | None:
     return next((one for one in readings if all(phrase in words for phrase in one[0].phrases)), None)

@@ -6,7 +6,9 @@ from types import SimpleNamespace
 from zipfile import ZipFile
 
 import pytest
+from django.db import connection
 from django.test import Client
+from django.test.utils import CaptureQueriesContext
 from django.urls import reverse
 
 from councils.agenda.services.agenda import correct_consultation_number
@@ -34,6 +36,7 @@ from tests.councils.letters import CONDITIONS, TITLE, by_system
 from tests.councils.minutes import published_minutes
 from tests.councils.sittings import adjourned, sitting
 from tests.dispatches.desk import TODAY, browser, choose, dispatch_of, office, submitted
+from tests.ending import end_transaction
 from tests.files.conftest import pdf
 from tests.home.dashboards import groups, tasks
 from tests.organization.factories import DepartmentFactory, OrganFactory, person
@@ -176,6 +179,18 @@ def test_an_opinion_leaves_the_public_pages_with_each_of_its_grounds(w):
                 publish_opinion(opinion, **by_system())
     withhold_opinion(opinion, **WHY)
     assert (public_traces(opinion), letter_tasks(w.secretary)) == ({False}, [])
+
+
+def test_a_later_search_reads_only_the_opinions_that_it_shows(w):
+    opinion = letters.published(letters.drafted(letters.decided(w.item)))
+    end_transaction()
+    assert public_traces(opinion) == {True}
+    with CaptureQueriesContext(connection) as queries:
+        Client().get(reverse("public_search"), {"q": "防犯カメラ"})
+    assert [query for query in queries if '"councils_councilletter"."reasons"' in query["sql"]] == []
+    withhold_opinion(opinion, **WHY)
+    end_transaction()
+    assert public_traces(opinion) == {False}
 
 
 def test_a_corrected_result_asks_for_a_correction_that_keeps_the_typed_reasons(w):

@@ -4,13 +4,13 @@ from collections.abc import Sequence
 from datetime import date, datetime
 
 from django.db.migrations.recorder import MigrationRecorder
-from django.db.models import QuerySet
+from django.db.models import Exists, OuterRef, QuerySet
 from django.utils.text import Truncator
 
 from common.wareki import format_date
 from councils.agenda import call_offs
 from councils.agenda.call_offs import CallOff
-from councils.agenda.matters import OFFERED, Matter, register
+from councils.agenda.matters import OFFERED, Matter, open_items, register
 from councils.letters.queries import closed_items
 from councils.models import AgendaItem, Result
 from history.memo import CONSTANT_TABLES
@@ -21,7 +21,7 @@ CONSTANT_TABLES.add(MigrationRecorder.Migration._meta.db_table)  # or the home w
 
 @register
 class CalledOffProposal(Matter):
-    code = "called-off"
+    code = call_offs.MATTER_KIND
     page = "proposal_list"
     is_paper_ready = False  # the reason was written for the office, so the secretariat reads it first
 
@@ -38,8 +38,11 @@ class CalledOffProposal(Matter):
 
     @classmethod
     def offered(cls, day: date, *, also_listed: bool) -> list[Matter]:
-        """A proposal is offered again when another of its sheets is called off."""
-        proposals = cls.rows(day).order_by("pk").in_bulk()
+        """A proposal is offered again when another of its sheets is called off, once its open report has a result."""
+        rows = cls.rows(day)
+        if not also_listed:
+            rows = rows.filter(~Exists(open_items(cls.code, OuterRef("pk"))))
+        proposals = rows.order_by("pk").in_bulk()
         if not proposals:
             return []
         listed_at = cls._listed_at(only_settled=also_listed)

@@ -13,6 +13,7 @@ from records.models import Proposal
 from records.sheets.kinds import KINDS, sheet_name
 from records.states import Status
 
+MATTER_KIND = "called-off"
 _HEARD_AND_CALLED_OFF = Q(is_called_off=True, status__in=[Status.DECIDED, Status.REPORTED])
 
 
@@ -39,17 +40,28 @@ def proposals() -> QuerySet[Proposal]:
     return Proposal.objects.filter(condition)
 
 
-def call_offs_of(keys: Collection[int]) -> dict[int, list[CallOff]]:
-    """Return them by proposal, with one query for each kind of record."""
+def call_offs_of(keys: Collection[int], at: datetime | None = None) -> dict[int, list[CallOff]]:
+    """Return them by proposal as they stand, or stood `at` a moment, with one query for each kind of record."""
+    written = Q(history_date__lte=at) if at else Q()
     found = defaultdict(list)
-    for entry in _beginnings(Proposal.history.filter(id__in=keys), Q(status=Status.WITHDRAWN)):
+    for entry in _beginnings(Proposal.history.filter(written, id__in=keys), Q(status=Status.WITHDRAWN)):
         found[entry.id].append(CallOff(entry.history_date, "継続審議となっていた案件", entry.history_change_reason))
     for kind in KINDS.values():
-        for entry in _beginnings(kind.model.history.filter(proposal__in=keys), _HEARD_AND_CALLED_OFF):
+        for entry in _beginnings(kind.model.history.filter(written, proposal__in=keys), _HEARD_AND_CALLED_OFF):
             sheet = entry.instance
             subject = f"{sheet_name(sheet)}の{sheet.event}"
             found[entry.proposal_id].append(CallOff(entry.history_date, subject, entry.history_change_reason))
     return found
+
+
+def was_undone(item: AgendaItem) -> bool:
+    """Say whether the item reports a call-off that has been undone since it was put on the agenda."""
+    if item.matter_kind != MATTER_KIND or item.matter_row is None:
+        return False
+    key = item.matter_row
+    reported = call_offs_of([key], at=item.history.earliest("history_id").history_date)[key]
+    standing = call_offs_of([key])[key]
+    return not standing or not set(reported) <= set(standing)
 
 
 def _beginnings(trail: QuerySet, state: Q) -> QuerySet:

@@ -3,6 +3,7 @@
 from collections.abc import Sequence
 from operator import attrgetter
 
+from councils.agenda import call_offs
 from councils.agenda.agenda import Part, read
 from councils.models import AgendaItem, Meeting, MeetingStatus
 from history.facts import ChangedFact
@@ -34,6 +35,8 @@ def outdated_fields(meeting: Meeting, parts: Sequence[Part] | None = None) -> li
         now = {"presenter": renamed(presenter)[:200], "title": title}
         if proposal and proposal.status == Status.WITHDRAWN:
             now = {"proposal": "取下げ（議題から削除します）"}
+        if call_offs.was_undone(item):
+            now = {"proposal": "取りやめの取消し（議題から削除します）"}
         found += [(item, name, value) for name, value in now.items() if value != getattr(item, name)]
     return found
 

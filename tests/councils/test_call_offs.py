@@ -7,6 +7,8 @@ from django.db.migrations.recorder import MigrationRecorder
 from django.utils import timezone
 
 from councils.agenda import matters
+from councils.agenda.changes import agenda_changes
+from councils.agenda.services.agenda import refresh_agenda
 from councils.agenda.services.matters import bring_matter
 from councils.meetings.services.outcomes import record_outcome
 from councils.models import Result
@@ -15,6 +17,7 @@ from organization.models import Role
 from records.proposals.services.steps import withdraw_proposal
 from records.proposals.services.undoing import undo_withdrawal
 from registry.plans.services import accept_plan_change, submit_plan_change
+from tests.councils.factories import meeting_of
 from tests.councils.sittings import adjourned, consulted, sitting
 from tests.dispatches.desk import TODAY
 from tests.home.dashboards import tasks
@@ -76,3 +79,22 @@ def test_a_withdrawal_is_offered_only_after_a_hearing_and_is_no_task_from_before
     assert tasks(office, "papers_to_report") == []
     undo_withdrawal(item.proposal, reason="誤りのため", actor=office)
     assert matters.waiting(TODAY) == []
+
+
+def test_the_report_of_an_undone_call_off_leaves_the_agenda_and_a_new_call_off_gets_its_own():
+    office = person(Role.OFFICE)
+    item = heard(Result.CONTINUED)
+    meeting = meeting_of(item.meeting.term, held_on=TODAY)
+    withdraw_proposal(item.proposal, reason=REASON, actor=office)
+    bring_matter(meeting, matter=matters.waiting(TODAY)[0], actor=SYSTEM)
+    assert agenda_changes(meeting) == []
+
+    undo_withdrawal(item.proposal, reason="誤りのため", actor=office)
+    assert len(agenda_changes(meeting)) == 1
+    withdraw_proposal(item.proposal, reason="事業を見直すため", actor=office)
+    assert matters.waiting(TODAY) == []
+    refresh_agenda(meeting, actor=SYSTEM)
+    assert not meeting.items.filter(is_removed=False).exists()
+    assert not meeting.papers.filter(is_removed=False).exists()
+    (matter,) = matters.waiting(TODAY)
+    assert matter.text.endswith("３　理由\n事業を見直すため")

@@ -261,7 +261,8 @@ def refresh_agenda(meeting: Meeting, *, actor: Actor) -> Meeting:
     meeting = locked_meeting(meeting, actor, "refresh_agenda")
     for item, name, value in outdated_fields(meeting):
         if name == "proposal":
-            remove_agenda_item(item, reason="案件が取り下げられたため", actor=actor)
+            reason = "案件が取り下げられたため" if item.proposal_id else "案件の取りやめが取り消されたため"
+            remove_agenda_item(item, reason=reason, actor=actor)
             continue
         item.check_lock(item.lock)  # whoever has it open sees that it changed
         setattr(item, name, value)

@@ -7,10 +7,11 @@ from pathlib import Path
 import pytest
 from django.core import mail
 from django.core.management import call_command
+from django_tasks_db.models import DBTaskResult
 
 from notices import housekeeping, jobs
 from notices.models import Job, JobState
-from notices.tasks import send_text
+from notices.tasks import run_hourly, send_text
 from tests.faults.workers import forked
 from tests.waiting import eventually
 
@@ -46,6 +47,16 @@ def test_a_mail_and_a_print_pass_a_long_job_even_after_a_print_has_died(kind, cl
         worker.join(30)
         assert worker.exitcode == 0
     assert not Path("/proc", Job.objects.get(pk=printed.pk).message).exists()
+
+
+def test_a_starting_worker_leaves_the_reminders_to_their_hour(settings, monkeypatch):
+    settings.WATCH_OPERATION = True
+    monkeypatch.setattr(housekeeping, "_more", [])
+    send_text.enqueue("mihon@example.jp", "件名", "本文")
+    with forked(lambda: call_command("db_worker", max_tasks=1, startup_delay=False)) as worker:
+        worker.join(60)
+    due = DBTaskResult.objects.ready().filter(task_path=run_hourly.module_path)
+    assert [entry.args_kwargs["kwargs"] for entry in due] == [{"is_start": True}]
 
 
 def test_a_mail_that_an_earlier_release_queued_is_sent(worker):

@@ -57,9 +57,11 @@ class Command(db_worker.Command):
             signal.signal(signal.SIGTERM, shutdown.stop)  # until the library's worker listens itself
             running.enter_context(signs().of_worker())
             housekeeping.tidy(timezone.now())
-            if not options["batch"]:
+            if options["batch"]:
+                hourly.plan(timezone.now())
+            else:
                 nightly.plan(timezone.now())
-            hourly.plan(timezone.now())
+                hourly.plan_start(timezone.now())
             super().handle(*args, **options)
 
     def _serve_reserved(self, name: str, options: dict[str, object]) -> None:

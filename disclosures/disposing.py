@@ -28,6 +28,7 @@ def register_requests() -> None:
             has_own_years=True,
             prepare=trail_texts.read_ahead,
             erase=_erase,
+            erase_checks=True,
             remains=lambda pk: Erasure.objects.get(case=pk).remains,
             erased_files=lambda pk: issued.files_under(DisclosureRequest.objects.get(pk=pk).key),
             key=lambda pk: CaseKey.objects.filter(pk__in=DisclosureRequest.objects.filter(pk=pk).values("key")).first(),

@@ -48,6 +48,7 @@ class Kind:
     has_own_years  whether each document says its 保存年限; else the ward's rule for the kind does (KindRetention)
     holdings       where its documents keep files
     erase          (document, day, actor) → how many encrypted texts became unreadable; None where there are none
+    erase_checks   whether `erase` itself raises a DomainError for a document that is in use again
     prepare        does the slow reading for `erase`; call it before the transaction, so that others can write meanwhile
     erased_files   (document) → the files that `erase` is going to destroy with them
     remains        (document) → after `erase`, for the record: what is personal in it and stays in clear; "" for nothing
@@ -65,6 +66,7 @@ class Kind:
     remains: Callable[[int], str] | None = None
     key: Callable[[int], CaseKey | None] = lambda document: None
     prepare: Callable[[], None] = lambda: None
+    erase_checks: bool = False
 
     @property
     def page(self) -> str:

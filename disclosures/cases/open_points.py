@@ -147,12 +147,16 @@ def anything_open() -> Q:
     return reduce(or_, (point.stands() for point in POINTS))
 
 
+@cache  # as `_first_open_point`
+def _point_flags() -> dict[str, Case]:
+    return {point.code: Case(When(point.stands(), then=Value(1)), default=Value(0)) for point in POINTS}
+
+
 @read_once
 def refusals(case: DisclosureRequest) -> list[str]:
     """Why the request cannot be closed yet, each in words; one statement."""
-    asked = {point.code: Case(When(point.stands(), then=Value(1)), default=Value(0)) for point in POINTS}
     decided = Exists(Outcome.objects.standing().filter(case=OuterRef("pk")))
     found = DisclosureRequest.objects.filter(pk=case.pk).annotate(is_decided=decided, state=F("status"))
-    row = found.values("is_decided", "state", **asked).get()
+    row = found.values("is_decided", "state", **_point_flags()).get()
     nothing = row["state"] == RequestStatus.OPEN and not row["is_decided"]
     return [point.refusal for point in POINTS if row[point.code]] + ([_NOTHING_DECIDED] if nothing else [])

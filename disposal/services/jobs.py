@@ -12,6 +12,7 @@ from disposal.models import Disposal, DisposalItem, DisposalStatus, ItemStatus
 from disposal.running_out import is_run_out, run_out
 from disposal.services import deciding
 from disposal.services.destruction import ACTION, destroy
+from history.errors import DomainError
 from history.writing import SYSTEM, Actor
 from notices import jobs
 from notices.models import UNFINISHED, Job
@@ -62,15 +63,32 @@ def _carry_out(disposal: Disposal, actor: Actor, progress: Progress) -> Disposal
 
 
 def _dispose_of(item: DisposalItem, actor: Actor, progress: Progress) -> None:
+    kind = kinds.get(item.kind)
+    # This check is a third of a request's work. Where `erase` repeats it under the lock, others can write meanwhile.
+    is_checked = kind.erase_checks and is_run_out(item)
     with write_lock.named_transaction(deciding.NAME):
         lock_rows(Disposal.objects.filter(pk=item.disposal_id))
-        lock_rows(kinds.get(item.kind).model._default_manager.filter(pk=item.document))
+        lock_rows(kind.model._default_manager.filter(pk=item.document))
         item.refresh_from_db()
         if item.status != ItemStatus.DUE:
             return
-        if is_run_out(item):
-            destroy(item, on=timezone.localdate(), actor=actor)
+        if is_checked or is_run_out(item):
+            _destroy_unless_in_use(item, actor)
         else:
-            item.status = ItemStatus.OUT
-            item.save_as(actor, action=ACTION)
+            _spare(item, actor)
     progress.step(*item.disposal.progress)
+
+
+def _destroy_unless_in_use(item: DisposalItem, actor: Actor) -> None:
+    try:
+        destroy(item, on=timezone.localdate(), actor=actor)
+    except DomainError:
+        if is_run_out(item):
+            raise
+        item.refresh_from_db()  # `destroy` has counted files that stay
+        _spare(item, actor)
+
+
+def _spare(item: DisposalItem, actor: Actor) -> None:
+    item.status = ItemStatus.OUT
+    item.save_as(actor, action=ACTION)

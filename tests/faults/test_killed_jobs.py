@@ -1,11 +1,14 @@
 """A disposal or a 一括反映 that is killed leaves each case whole, says how far it is, and goes on."""
 
 import pytest
+from django.db import connection
 from django.urls import reverse
 
 from disclosures.models import Appeal, Erasure
 from disposal import views as disposal_views
-from disposal.models import DisposalItem, DisposalStatus
+from disposal.models import DisposalItem, DisposalStatus, ItemStatus
+from disposal.running_out import is_run_out
+from disposal.services import jobs as disposal_jobs
 from disposal.services.deciding import seal_of
 from disposal.services.drawing_up import draw_up_disposal
 from disposal.services.extending import AlreadyDecided, extend_retention
@@ -13,6 +16,7 @@ from disposal.sheets import values
 from file_register.models import PublicEntry
 from files.models import KeptPaper
 from history import verifying
+from notices import jobs
 from notices.models import Job, JobState, Notice
 from registry.copies import views as update_views
 from registry.models import EntryUpdate, EntryUpdateStep
@@ -72,6 +76,29 @@ def test_a_killed_disposal_goes_on_and_spares_what_came_into_use(client, travel,
         job.refresh_from_db()
         assert (job.state, job.done, job.total) == (JobState.DONE, 3, 3)
         assert [cases[2].number in failure["item"] for failure in job.failures] == [True]
+
+
+def test_an_appeal_just_before_the_lock_spares_its_request(travel, monkeypatch):
+    clerk, head, _, _ = one_ran_out()
+    case = closed(years=5)
+    travel(ON)
+    disposal = draw_up_disposal(on=ON, actor=clerk)
+    job = disposal_jobs.start_disposal(disposal, seen=seal_of(disposal.items.due()), on=ON, actor=head)
+
+    def check_then_appeal(item):
+        answer = is_run_out(item)
+        if answer and item.kind == "request":
+            assert not connection.in_atomic_block
+            row_of(case, Appeal, outcome=case.outcomes.get(), filed_on=ON)
+        return answer
+
+    monkeypatch.setattr(disposal_jobs, "is_run_out", check_then_appeal)
+    jobs.run(job.pk)
+    job.refresh_from_db()
+    assert erasure_of(case) == {False}
+    assert disposal.items.values_list("status", "files").get(kind="request") == (ItemStatus.OUT, 0)
+    assert job.state == JobState.DONE
+    assert [failure["reason"] for failure in job.failures] == [disposal_jobs.SPARED]
 
 
 def press(w, url):

@@ -72,7 +72,6 @@ class ExposuresToReview(TaskSource):
     button = "確認"
     assumed_days = 0
     is_urgent = True
-    announces_after_upgrade = True
     actions = ("review_exposures",)
     counted_in = "incident_list"
     queryset = ExposureReview.objects.filter(is_open=True)

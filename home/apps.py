@@ -35,8 +35,8 @@ class HomeConfig(AppConfig):
         housekeeping.register(services.tidy, "古いログイン情報の削除")
         housekeeping.register(caching.tidy, "古い印刷データの削除")
         housekeeping.register(exposures.queue_review, "配布・公表済みファイルの点検")
-        housekeeping.register(rechecks.run_all, "終了した記録の点検")
-        hourly.register(rechecks.run_outdated, "終了した記録の再点検", at_start=False)
+        nightly.register(rechecks.run_all, "終了した記録の点検")
+        hourly.register(rechecks.run_outdated, "終了した記録の再点検")
         # At night too, for the daily mail; and the legal ones by themselves, which no other source's fault may stop.
         nightly.register(lambda now: reminders.send_all(localdate(now)), "要対応の通知（夜間）")
         hourly.register(hourly.giving_way(reminders.send_hourly), "要対応の通知", at_start=False)
@@ -45,7 +45,6 @@ class HomeConfig(AppConfig):
         rows_written.connect(follow_ward, sender=Ward)
         # The signal is sent only for applications with models.
         post_migrate.connect(follow_release, sender=apps.get_app_config("printing"))
-        post_migrate.connect(reminders.mark_upgrade, sender=apps.get_app_config("notices"))
         register_part(lambda ward: register_issued())  # after the parts of all apps, which write papers as issued
         issued_sheets.register()
         sheet_samples.register()

@@ -23,7 +23,7 @@ class ChangeForm(MasterForm):
         super().__init__(instance=copy(timeline.shown), **kwargs)
         self.timeline = timeline
         self.is_first = timeline.shown.pk is None
-        self.initial |= self.fallbacks | {"lock": timeline.lock(), "row": timeline.shown.pk}
+        self.initial.update(self.fallbacks, lock=timeline.lock(), row=timeline.shown.pk)
         del self.fields["valid_from"]
         del self.fields["valid_to"]
         for name in self.master.series or ():

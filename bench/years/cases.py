@@ -1,6 +1,7 @@
 """Takes one case of each kind through the services to its end, on one day. The years are copies of these."""
 
 from datetime import date, time, timedelta
+from typing import cast
 from uuid import uuid4
 
 from audits.models import Audit, AuditItem, AuditKind, Reply
@@ -171,7 +172,7 @@ def reported_proposal(department: Department, day: date) -> Proposal:
     settling.report_proposal(proposal, on=day, actor=SYSTEM)
     record.refresh_from_db()
     record.store_as(SYSTEM, action="record_contract", return_certificate_on=record.valid_to)
-    written([PeriodEnd(outsourcingversion_id=record.pk, until=record.valid_to, answer=EndingAnswer.ENDS)])
+    written([PeriodEnd(outsourcingversion_id=record.pk, until=cast(date, record.valid_to), answer=EndingAnswer.ENDS)])
     return proposal
 
 

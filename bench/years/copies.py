@@ -81,7 +81,8 @@ def record(work: Callable[[], Model], day: date) -> Original:
 
 
 def _read(rows: QuerySet) -> list[_Row]:
-    names = list(_fields(rows.model))
+    table: type = rows.model
+    names = list(_fields(table))
     columns = rows.order_by("pk").values_list(*names)
     with connection.cursor() as cursor:
         cursor.execute(*columns.query.sql_with_params())

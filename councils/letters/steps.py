@@ -76,7 +76,7 @@ def _issue(letter: CouncilLetter, *, is_next: bool) -> Step:
     step = Step("発出・送付")
     name = letter.get_kind_display()
     url = _url("issue_council_letter", letter)
-    if letter.stage == Status.SENT:
+    if letter.stage == Status.SENT and letter.sent_on:
         return replace(step, done=True, note=f"{format_date(letter.sent_on)}送付")
     if not is_next:
         return step
@@ -125,7 +125,9 @@ class MeetingLetters:
         self.issued = [letter for letter in letters if not letter.is_draft]
         # A correction's draft comes after the letter that it is to replace, and takes its place here.
         shown = letters if may_write else self.issued
-        self.letters = {(letter.consultation_id, letter.kind): letter for letter in shown}
+        self.letters: dict[tuple[int | None, str], CouncilLetter] = {
+            (letter.consultation_id, letter.kind): letter for letter in shown
+        }
         keys = [letter.pk for letter in self.issued]
         self.outdated = set(queries.outdated().filter(pk__in=keys))
         self.to_publish = set(queries.to_publish().filter(pk__in=keys))
@@ -164,7 +166,7 @@ class MeetingLetters:
         if letter.stage in UNDER_WAY:
             issue_url = _url("issue_council_letter", letter)
             return paper_step(step, letter.stage, letter.dispatch_key, paper=name, url=page, issue_url=issue_url)
-        if letter.is_draft:
+        if letter.is_draft or letter.issued_on is None:
             return replace(step, note="下書きがあります。", button=Button(f"{name}の下書きを表示", page))
         if letter in self.to_publish:
             return replace(

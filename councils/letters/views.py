@@ -3,6 +3,7 @@
 from datetime import date
 from functools import cached_property
 
+from django.db.models import QuerySet
 from django.forms import BaseForm
 from django.http import HttpResponse
 from django.shortcuts import render
@@ -38,7 +39,7 @@ _ACTIONS = ["edit_council_letter", "drop_council_letter", "undo_opinion_confirma
 @shares_reads
 def view_councilletter(request: SignedInRequest, pk: int) -> HttpResponse:
     letter = rules.find(_LETTERS.with_dispatch(), request.user, "view_councilletter", pk=pk)
-    context = {
+    context: dict[str, object] = {
         "letter": letter,
         "meeting": letter.item.meeting,
         "layout": sheets.layout_on(letter.sheet_code, letter.paper_day),
@@ -73,7 +74,7 @@ def _refusal(request: SignedInRequest, letter: CouncilLetter) -> HttpResponse | 
 
 class DraftConsultationLetterView(MeetingPartMixin, MeetingFormView):
     kind = LetterKind.CONSULTATION
-    queryset = AgendaItem.objects.select_related("meeting__body", "consultation")
+    queryset: QuerySet = AgendaItem.objects.select_related("meeting__body", "consultation")
     form_class = forms.DraftForm
     heading = "諮問書の作成"
     explanation = "「{object}」の件名、諮問番号、根拠および担当課が、下書きに入ります。"

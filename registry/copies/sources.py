@@ -11,6 +11,7 @@ from typing import ClassVar, NamedTuple, TypeVar
 from django.db.models import Model, Q, QuerySet
 from django.urls import reverse
 
+from history.models import TrackedModel
 from history.writing import Write
 from registry.models import ActivityStatus
 from registry.procedure.registers import Register
@@ -94,7 +95,8 @@ class Source:
     register: ClassVar[Register]
     fields: ClassVar[Sequence[str]]
     reads: ClassVar[Sequence[str]] = ()  # other columns that `outdated` needs
-    saved_in: ClassVar[Sequence[type[Model]]] = ()  # a page that writes one of these says how many entries differ
+    # A page that writes one of these says how many entries differ.
+    saved_in: ClassVar[Sequence[type[TrackedModel]]] = ()
     days: Iterable[date] = ()  # on which the fact changes
     has_changed = True  # False: it has had one value only, so no version is read
 

@@ -42,6 +42,8 @@ class FiledVersion(VersionModel):
     """A version of either register. With `ends_on` it asks for 廃止: it takes the same steps, and is never in force."""
 
     REGISTER: ClassVar[str]  # as a custom field names it
+    status: models.CharField
+    replaces_id: int | None
     printed_fields: list[CustomField] | None = None  # registry.custom_fields.sheets.complete
 
     custom_values = CustomValuesField("独自項目", default=dict, blank=True, editable=False)

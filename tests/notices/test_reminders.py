@@ -5,10 +5,7 @@ from datetime import date, datetime, time, timedelta
 from functools import partial
 
 import pytest
-from django.apps import apps
 from django.db import connection
-from django.db.migrations import Migration
-from django.db.models.signals import post_migrate
 from django.test.utils import CaptureQueriesContext
 from django.utils import timezone
 from django_tasks_db.models import DBTaskResult
@@ -272,14 +269,3 @@ def test_a_year_of_the_demo_in_which_nobody_acts(night, settings, tmp_path):
     (inspections,) = [row for row in own.rows if row.source.code == "inspections"]
     assert (own.rows[0].is_legal, own.more, inspections.size > 500) == (True, 0, True)
     assert "区民部 収納課" in [name for name, *_ in inspections.departments]
-
-
-@pytest.mark.parametrize(("plan", "expected"), [([], 1), ([(Migration("0002_later", "notices"), False)], 0)])
-def test_old_tasks_are_not_announced_after_a_migrate_that_applied_something(night, plan, expected):
-    night(MONDAY)
-    submitted_activity(DepartmentFactory())
-    officer = person(Role.OFFICE)
-    config = apps.get_app_config("notices")
-    post_migrate.send(config, app_config=config, verbosity=0, using="default", plan=plan)
-    night(MONDAY)
-    assert len(notices(officer, "新しい要対応")) == expected

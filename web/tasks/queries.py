@@ -63,7 +63,8 @@ class Found:
             return self.items
         rows = _with_arrival(self.source, self.rows)
         if self.source.can_return:
-            rows = rows.annotate(arrived_at=last_written(rows.model))
+            model: type = rows.model
+            rows = rows.annotate(arrived_at=last_written(model))
         ordered: QuerySet = self.source.read(rows)
         return ordered
 

@@ -1,16 +1,16 @@
 """Sends each alert once to each user, who gets one notice for all of a kind (docs/tasks.md)."""
 
 from collections import defaultdict
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Iterator
 from datetime import date, datetime, timedelta
 from functools import cached_property
 
-from django.db import DEFAULT_DB_ALIAS, transaction
+from django.db import transaction
 from django.db.models import Model
 from django.urls import reverse
 from django.utils import timezone
 
-from common import failures, municipality, newer
+from common import failures, municipality
 from history.models import TrackedModel
 from notices.models import Notice, Reminder
 from notices.services import tell
@@ -37,15 +37,6 @@ def send_deadlines(day: date, is_wanted: Wanted) -> int:
     """Only of the deadlines of these sources. Returns of how many tasks somebody was reminded."""
     municipality.current()  # a job has not read which modules are on
     return len({alert.subject for alert in _Round(day, is_wanted).run() or ()})
-
-
-def mark_upgrade(using: str, plan: Sequence[object] = (), **signal: object) -> None:
-    """After `migrate` has changed the tables, keep the first round silent about what new rules find in old rows."""
-    if not plan or using != DEFAULT_DB_ALIAS or not newer.is_migrated():
-        return
-    today = timezone.localdate()
-    marks = [Reminder(user=user, key=Reminder.UPGRADE, kept_until=today) for user in holders(Role, today)]
-    Reminder.objects.bulk_create(marks, ignore_conflicts=True)
 
 
 class _Hourly:
@@ -174,9 +165,7 @@ class _Delivery:
         """Whether the user did it, had a notice of it, or had it before an upgrade."""
         upgraded_on = self.recorded.get(Reminder.UPGRADE)
         if alert.deadline is None:
-            if upgraded_on and not alert.source.announces_after_upgrade:
-                return True
-            return self._was_notified(alert, self.yesterday) or self._wrote(row_of(alert.item))
+            return bool(upgraded_on) or self._was_notified(alert, self.yesterday) or self._wrote(row_of(alert.item))
         if upgraded_on is None:
             return False
         if alert.is_late:

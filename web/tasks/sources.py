@@ -8,7 +8,7 @@ from operator import attrgetter, or_
 from typing import Any, TypeVar, cast
 
 from django.db.models import Case, Exists, F, Model, OuterRef, QuerySet, When
-from django.db.models.expressions import Combinable
+from django.db.models.expressions import BaseExpression
 from django.urls import reverse
 from django.utils.text import Truncator
 
@@ -111,14 +111,13 @@ class TaskSource:
     counts_down = True  # False: the day is no deadline
     assumed_days = MONTH  # from its arrival to the target day (目安) of a task without a deadline
     # When the duty arose: a date field of the row, or an expression. By default its day, or else what the trail says.
-    arose: str | Combinable = ""
+    arose: str | BaseExpression | F = ""
     has_further_steps = False  # a step usually leaves its case on the home, so the menu's count stays
     is_last_step = False  # it follows every other task of its case
     button, form = "開く", ""  # `form`: the route of the form that settles it, if that is not on its page
     list_url: Any = ""  # the list of all of them
     is_legal = False  # its days are the law's: its rows come first, and the head is reminded too
     announces_arrival = True  # a new task notifies whoever has it
-    announces_after_upgrade = False  # also in the first round, because the upgrade is what finds it
     is_urgent = False  # at the next round, even if the day's notice of new tasks has gone out
     calendar: Calendar | None = None
     has_later_dates = False  # `calendar_items` looks beyond `probe`, so the calendar always reads it
@@ -169,7 +168,7 @@ class TaskSource:
         rows = rows.order_by(*self.ordering or [*by_day, "pk"])
         return rows.select_related(*self.related) if self.related else rows
 
-    def arrival(self, model: type[TrackedModel]) -> Combinable | None:
+    def arrival(self, model: type[TrackedModel]) -> BaseExpression | F | None:
         """Return when a row became a task; `read` gets it as `arose_at`. A computed source has no default."""
         if not isinstance(self.arose, str):
             return self.arose
@@ -234,7 +233,7 @@ class TaskSource:
         """Return the role that the row's step needs."""
         for action in self.actions:
             grant = rules.RULES[action].grants.get(Role.CLERK)
-            if grant and (grant.states is rules.ANY or not hasattr(row, "status") or row.status in grant.states):
+            if grant and (grant.states is None or not hasattr(row, "status") or row.status in grant.states):
                 return Role.CLERK
         return Role.HEAD
 

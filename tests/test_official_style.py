@@ -92,6 +92,7 @@ OTHERS_WORDS = {
     "incidents/importing/resources.py": "事案",
     "incidents/statements/composition.py": "事案",
     "fixtures/layouts/letters.json": "事案",
+    "public/topics.py": "事案",  # as a resident may type it
 }
 FAULTS = re.compile("|".join([*KANA_FOR_KANJI, *FORMER_NAMES, *SECOND_NAMES]))
 # A button is a noun or a short verb.

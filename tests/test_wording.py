@@ -30,6 +30,7 @@ QUOTATIONS = {
     "incidents/statements/citing.py": "the official titles of laws and rules",
     "councils/members/naming.py": "matches a body's name as other bodies write it",
     "councils/minutes/importing/headings.py": "reads the headings of other bodies' minutes",
+    "councils/minutes/importing/attendees.py": "reads the subheadings of other bodies' minutes",
     "incidents/importing/department_cells.py": "reads lists as other bodies write them, too",
     "incidents/cases/figures.py": "reads lists as other bodies write them, too",
     "records/planning/recipient_lists.py": "reads lists as other bodies write them, too",

@@ -132,6 +132,7 @@ PAST = {
     "file_register.PublicEntry": "corrected_on published_on removed_on",
     "files.StoredFile": "discarded_at stored_at",
     "history.CaseKey": "erased_at",
+    "history.RecheckResult": "begun_at",
     "incidents.DutyAnswer": "answered_on",
     "incidents.Incident": (
         "corrected_on department_knew_on ended_on exemption_decided_on filed_on noticed_on occurred_on "

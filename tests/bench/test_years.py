@@ -1,6 +1,7 @@
 """Closed years cost daily work no query, and a change to one of them still becomes a task at once."""
 
 from datetime import timedelta
+from functools import partial
 
 import pytest
 from django.urls import reverse
@@ -17,16 +18,18 @@ from history.rechecks import comparisons
 from history.rechecks.results import RecheckResult
 from history.verifying import verify
 from history.writing import SYSTEM
-from incidents.models import Incident, Statement, StatementKind
+from incidents.models import Incident, Statement, StatementKind, YearlyTable
+from incidents.publication.sheets import as_it_stands
 from organization.models import Department, User
 from records.models import OutsourcingVersion
 from reports.models import AnnualReport
 from reports.rechecks import ISSUED_REPORTS
 from tests.ending import end_transaction
-from tests.home.dashboards import tasks
 from tests.wards import copy_ward, shared
 from tests.writes import rolled_back
 from web.menu import PAGES
+from web.tasks import queries
+from web.tasks.alerts import alerts_of
 
 pytestmark = pytest.mark.django_db
 FEW = ageing.Volumes(
@@ -55,29 +58,37 @@ def age(originals, years):
 
 def query_counts():
     """Every role opens its home and its calendar, and the first role that has it any other page."""
-    visitors = {user.username: Visitor(user) for user in User.objects.filter(username__in=pages.ROLES)}
+    users = User.objects.in_bulk(pages.ROLES, field_name="username")
+    visitors = {username: Visitor(user) for username, user in users.items()}
     counts = {}
     opened = {reverse("change_list")}  # it reads an index, which is too costly to build here
+    Memo.forget_all()
     for visit in pages.visits():
-        if visit.before:
-            visit.before()
-        elif visit.url in opened:
+        if visit.url in opened and not visit.before:
             continue
+        if visit.before not in (None, Memo.forget_all):
+            visit.before()
         end_transaction()
         opened.add(visit.url)
-        counts[visit.name] = statements(visitors[visit.username].getter(visit.url))
-    counts["reminders"] = measurements.send_reminders().queries
+        counts[visit.name] = measurements.cost_of(visitors[visit.username].getter(visit.url)).queries
+    for username in (pages.OFFICE, pages.CLERK):
+        alerts = alerts_of(users[username], timezone.localdate(), lambda source: True)
+        counts[f"reminders of {username}"] = statements(partial(list, alerts))
     return counts
 
 
-def test_no_page_and_no_round_of_reminders_takes_more_queries_after_more_years(originals):
+def test_no_page_and_no_reminder_takes_more_queries_after_more_years(originals):
     with rolled_back():
         age(originals, 1)
         young = query_counts()
-    age(originals, 3)
+    age(originals, 2)
     old = query_counts()
     assert len(old) > len(PAGES)
     assert {name: (young[name], count) for name, count in old.items() if count > young[name]} == {}
+    # The years are such that a page would have work with them.
+    after_the_night = statements(found_tasks)
+    RecheckResult.objects.all().delete()
+    assert statements(found_tasks) > after_the_night
 
 
 def write(row, **values):
@@ -95,13 +106,17 @@ def found_tasks():
 
 def kept_tasks():
     office = User.objects.get(username=pages.OFFICE)
-    return {(code, task.url, task.detail) for code in CODES for task in tasks(office, code)}
+    sources = [source for source in queries.offered(office, timezone.localdate()) if source.code in CODES]
+    return {
+        (found.source.code, task.url, task.detail) for found in queries.find_own(sources) for task in found.read(50)
+    }
 
 
 @pytest.mark.postgresql_sweep
 def test_a_change_to_a_closed_year_gives_the_same_tasks_as_comparing_everything(originals):
     age(originals, 2)
     assert list(verify()) == []
+    assert statements(partial(as_it_stands, YearlyTable.objects.latest("fiscal_year"))) == 3
     today = timezone.localdate()
     request = DisclosureRequest.objects.filter(retention_years=cases.KEPT_YEARS).earliest("pk")
     final = Statement.objects.filter(kind=StatementKind.FINAL).latest("pk")

@@ -114,7 +114,7 @@ def kept_tasks():
 
 @pytest.mark.postgresql_sweep
 def test_a_change_to_a_closed_year_gives_the_same_tasks_as_comparing_everything(originals):
-    age(originals, 2)
+    age(originals, 1)
     assert list(verify()) == []
     assert statements(partial(as_it_stands, YearlyTable.objects.latest("fiscal_year"))) == 3
     today = timezone.localdate()
@@ -132,7 +132,7 @@ def test_a_change_to_a_closed_year_gives_the_same_tasks_as_comparing_everything(
         ("yearly_tables", leak.kind, {"name": "郵送の誤り"}),
         ("incident_clocks", leak.quantities.get(), {"value": 9000}),
         ("incident_clocks", dispatch, {"sent_on": None, "status": Status.ISSUED}),
-        ("incident_updates", leak, {"cause": "宛名の印字の誤り"}),
+        ("incident_updates", leak, {"cause": "宛名の印字の誤り", "owes_updates": True}),
     ]
     for code, row, values in changes:
         before = kept_tasks()

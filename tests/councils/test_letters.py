@@ -205,6 +205,14 @@ def test_a_corrected_result_asks_for_a_correction_that_keeps_the_typed_reasons(w
     assert (public_traces(first), public_traces(second), letter_tasks(w.secretary)) == ({False}, {True}, [])
 
 
+def test_a_cancelled_correction_does_not_publish_the_earlier_opinion_again(w):
+    first = letters.published(letters.drafted(letters.decided(w.item)))
+    second = letters.published(correct_dispatch(dispatch_of(first), **by_system()))
+    cancel_dispatch(dispatch_of(second), reason="誤りのため", **by_system())
+    assert list(CouncilLetter.objects.in_force()) == [first]
+    assert public_traces(first) == {False}
+
+
 def test_other_words_or_another_chair_need_a_new_confirmation(w):
     draft = letters.edited(letters.confirmed(letters.drafted(letters.decided(w.item))), document_number="見本第1号")
     visitor = Visitor(w.secretary)

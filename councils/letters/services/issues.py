@@ -9,7 +9,7 @@ from councils.keeping import LETTERS
 from councils.letters import drafting, queries
 from councils.letters.services.drafts import require_finished
 from councils.letters.services.meeting_papers import join_papers
-from councils.models import CouncilLetter
+from councils.models import CouncilLetter, OpinionPublication
 from dispatches.papers import PaperStatus
 from dispatches.services.issues import NO_PARTICULARS, Particulars, issue
 from files import services as files
@@ -51,8 +51,17 @@ def issue_council_letter(
             pdf = output.print_rows(sheets.get(letter.sheet_code), [letter], today=on, allow_missing=allow_missing)
             letter.file = files.store(f"{letter}.pdf", pdf, actor=actor, purpose=LETTERS)
         letter.store_as(actor, action=ACTION)
+    if letter.is_opinion:
+        _end_earlier_publications(letter, actor)
     pass_on(letter, "が発出されました。", on, actor)
     return letter
+
+
+def _end_earlier_publications(opinion: CouncilLetter, actor: Actor) -> None:
+    """Cancelling a correction revives the earlier paper, whose words must not go public again by themselves."""
+    earlier = OpinionPublication.objects.filter(letter__consultation=opinion.consultation, withheld_reason="")
+    for publication in earlier:
+        publication.store_as(actor, action=ACTION, withheld_reason="新しい答申書を発出したため")
 
 
 def require_ready(letter: CouncilLetter) -> None:

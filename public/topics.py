@@ -6,7 +6,7 @@ from typing import NamedTuple
 from common.text import search_key
 
 MINUTES_WORDS = ("議事録", "会議録", "議事要旨", "議事概要", "会議要録")
-_INCIDENT_WORDS = "漏えい|漏洩|漏泄|ろうえい|流出|りゅうしゅつ|事故|情報[のが]?[漏も]れ|インシデント"
+_INCIDENT_WORDS = "漏えい|漏洩|漏泄|ろうえい|流出|りゅうしゅつ|事故|情報[のが]?[漏も]れ|事務処理ミス|インシデント"
 
 
 class Topic(NamedTuple):

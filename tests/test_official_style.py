@@ -92,7 +92,7 @@ OTHERS_WORDS = {
     "incidents/importing/resources.py": "事案",
     "incidents/statements/composition.py": "事案",
     "fixtures/layouts/letters.json": "事案",
-    "public/topics.py": "事案",  # as a resident may type it
+    "public/topics.py": "事案 事務処理ミス",  # as a resident may type them
 }
 FAULTS = re.compile("|".join([*KANA_FOR_KANJI, *FORMER_NAMES, *SECOND_NAMES]))
 # A button is a noun or a short verb.
@@ -133,7 +133,7 @@ def faults(name, text):
         for number, shown in shown_lines(name, text)
         if JAPANESE.search(shown)
         for match in FAULTS.finditer(shown)
-        if match[0] != OTHERS_WORDS.get(name)
+        if match[0] not in OTHERS_WORDS.get(name, "").split()
     ]
     for match in BUTTON.finditer(text):
         if CHILDS_BUTTON.search(label := match[match.lastindex].strip()):

@@ -9,7 +9,7 @@ from django.urls import reverse
 
 from assessments.models import Assessment
 from common import municipality, publication
-from councils.models import Minutes
+from councils.models import Minutes, OpinionPublication
 from file_register.models import PublicEntry
 from incidents.models import YearlyTable
 from organization import modules
@@ -93,7 +93,7 @@ def _first_unsent() -> date | None:
     is_unsent = Q(history_date__gt=exported_at) | Q(~Exists(changes.uploads()))
     first, *others = (
         model.history.filter(is_unsent, action__in=PUBLISHING).order_by().values_list("history_date", flat=True)
-        for model in (PublicEntry, Minutes, YearlyTable, Erratum, Assessment)
+        for model in (PublicEntry, Minutes, OpinionPublication, YearlyTable, Erratum, Assessment)
     )
     return local_day(first.union(*others).order_by("history_date").first())
 

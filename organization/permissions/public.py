@@ -18,13 +18,13 @@ SITE = {
 # Steps that do nothing but publish or withdraw. Where files are carried out, their own message would say too much.
 PUBLISHING = frozenset({
     "publish_file_entry", "publish_migrated_files", "correct_file_entry", "remove_file_entry",
-    "publish_minutes", "republish_minutes", "unpublish_minutes",
+    "publish_minutes", "republish_minutes", "unpublish_minutes", "publish_opinion",
     "publish_incident", "publish_batch", "publish_yearly_table", "post_release",
     "publish_reports", "publish_errata", "withdraw_errata", "show_assessment",
 })  # fmt: skip
 # Steps that may change a public page besides.
 AFFECTING_THE_SITE = PUBLISHING | {
-    "clear_file",
+    "clear_file", "withhold_opinion", "issue_council_letter",
     "register_activity", "undo_activity_registration", "number_activity", "abolish_activity", "transfer_activity",
     "correct_activity", "correct_collecting_forms", "correct_activity_day", "correct_activity_abolition",
     "undo_activity_abolition", "update_entries", "undo_entry_update", "correct_entry_days",

@@ -15,7 +15,8 @@ from tests.organization.test_permission_walk import WITHOUT_PAGE
 from tests.test_wording import JAPANESE, ROOT, files
 
 GOES_BACK = re.compile(
-    "(undo|reopen|revoke|take_back|send_back|return|remove|cancel|withdraw|drop|abandon|reject|un|strike_out|end_own)"
+    "(undo|reopen|revoke|take_back|send_back|return|remove|cancel|withdraw|drop|abandon|reject|un|strike_out|end_own"
+    "|withhold|take_down)"
 )
 # Reverses that were released without `needs_reason`; demanding one now would refuse their POSTs. Add none.
 RELEASED_WITHOUT_REASON = {

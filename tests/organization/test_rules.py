@@ -9,6 +9,7 @@ from django.utils import timezone
 from audits.models import AuditStatus
 from councils.models import AmendmentStage, FollowUpStatus, MeetingStatus, MinutesStatus
 from disclosures.models import RequestStatus
+from dispatches.papers import PaperStatus
 from disposal.models import ItemStatus
 from exchange.models import RunState
 from history import actions
@@ -119,6 +120,7 @@ def test_the_states_that_the_table_names_are_those_of_the_documents():
         *ItemStatus,
         *AccessChangeStatus,
         *RequestStatus,
+        *PaperStatus,
         "registered",
     }
     named = {state for rule in RULES.values() for grant in rule.grants.values() for state in grant.states or ()}

@@ -5,12 +5,15 @@ from datetime import date
 from functools import partial
 
 import pytest
+from django.utils import timezone
 
 from assessments.models.assessments import STEPS
 from assessments.services.public_entries import show_assessment
 from common.protection import Level
 from disclosures.models import FeeSchedule
 from history.writing import SYSTEM
+from public import setting
+from public.site.attachments import assessment_notice
 from reports import sheets
 from reports.models import AnnualReport, Erratum
 from reports.texts import BLOCKS
@@ -18,6 +21,7 @@ from tests.assessments import factories as assessments
 from tests.papers.declarations import Fields, Variant, public_page
 from tests.papers.markers import check
 from tests.papers.rows import stored, with_values
+from tests.printing.papers import text_of
 from tests.public.factories import public_policy, ward
 from tests.reports import factories as reports
 from tests.seeds import seed_layouts
@@ -63,6 +67,11 @@ def with_assessment(rows, *, is_published):
 def assessments_page(rows):
     show_assessment(rows["assessment"], is_shown=True, opinions_to="見本の提出先", actor=SYSTEM)
     return public_page("public_assessments")
+
+
+def assessments_attachment(rows):
+    assessments_page(rows)
+    return text_of(assessment_notice(setting.read(timezone.localdate())))
 
 
 REPORT = Fields(
@@ -201,6 +210,13 @@ VARIANTS = [
         "assessment open for opinions",
         "page:public_assessments",
         assessments_page,
+        HEARING,
+        partial(with_assessment, is_published=False),
+    ),
+    Variant(
+        "assessments as an attachment",
+        "template:public/_sheet_assessments.html",
+        assessments_attachment,
         HEARING,
         partial(with_assessment, is_published=False),
     ),

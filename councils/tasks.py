@@ -5,7 +5,7 @@ from dataclasses import replace
 from datetime import date, timedelta
 from typing import Any
 
-from django.db.models import Count, Exists, F, IntegerField, Max, OuterRef, Q, QuerySet, Subquery, Value
+from django.db.models import Case, Count, Exists, F, IntegerField, Max, OuterRef, Q, QuerySet, Subquery, Value, When
 from django.db.models.functions import Coalesce, Greatest, Least, TruncDate
 from django.urls import reverse, reverse_lazy
 
@@ -163,8 +163,14 @@ class CarriedItems(Secretariats):
 
     def read(self, rows: QuerySet) -> QuerySet:
         ahead = Meeting.objects.filter(body=OuterRef("meeting__body"), status__in=readiness.UNDER_WAY)
-        first = ahead.exclude(pk=OuterRef("meeting")).order_by("held_on").values("pk")[:1]
-        return super().read(rows.annotate(next_meeting=Subquery(first)))
+        ahead = ahead.exclude(pk=OuterRef("meeting")).order_by("held_on", "pk")
+        day = OuterRef("meeting__held_on")
+        later = ahead.filter(Q(held_on__gt=day) | Q(held_on=day, pk__gt=OuterRef("meeting")))
+        # As in `carried_over`, only the item of a cancelled meeting can go to an earlier one.
+        first = Case(
+            When(is_removed=True, then=Subquery(ahead.values("pk")[:1])), default=Subquery(later.values("pk")[:1])
+        )
+        return super().read(rows.annotate(next_meeting=first))
 
     def task(self, row: AgendaItem) -> Task:
         task = Task(row.title, row.meeting.get_absolute_url(), state=("waiting", "持越し"), since=row.meeting.held_on)

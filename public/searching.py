@@ -34,6 +34,7 @@ GUIDE_WORDS = (
 )  # fmt: skip
 # A set of minutes is as long as a hundred entries, so a page quotes from only so many of them.
 QUOTED_MINUTES = 5
+COUNCIL = "council"  # asks for the opinions and the minutes together
 _MINUTES_LABEL = "審議会の会議要録"
 Reading = tuple[Query, tuple[str, ...]]  # what is looked for, and the synonyms in it
 
@@ -70,6 +71,12 @@ class Results:
 
     hits: list[Hit | Match]
     is_capped: bool
+
+    def of_kind(self, kind: str) -> list[Hit | Match]:
+        """An empty `kind` gives all. The council's few opinions come before its many minutes."""
+        if kind == COUNCIL:
+            return self.of_kind(opinions.KIND) + self.of_kind(MINUTES)
+        return [hit for hit in self.hits if kind in ("", hit.kind)]
 
     @property
     def kinds(self) -> list[tuple[str, str, int]]:

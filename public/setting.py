@@ -9,6 +9,7 @@ from assessments.models import Assessment
 from common import municipality
 from councils.letters.queries import published as published_opinions
 from councils.minutes import editions
+from councils.models import OpinionPublication
 from disclosures.letters.defaults import counter_hours
 from file_register.models import FilePolicy
 from incidents.models import PublicationPolicy
@@ -34,6 +35,7 @@ class Setting:
     contact_url: str = ""
     is_export: bool = False  # the pages are being written as files, so no server will answer a query
     custom_fields: tuple[CustomField, ...] = ()  # only the public ones
+    has_opinions: bool = False  # only saves a query: `published_opinions` says which can be read
 
     def custom_fields_of(self, register: str) -> list[CustomField]:
         """A field of activities is public only while their register is."""
@@ -80,6 +82,7 @@ def read(today: date) -> Setting:
     rounds = Exists(Assessment.objects.on_site(today))
     custom = CustomField.objects.filter(is_public=True)
     wards = Ward.objects.annotate(publishes_incidents=criteria, has_assessments=rounds, has_custom=Exists(custom))
+    wards = wards.annotate(has_opinions=Exists(OpinionPublication.objects.filter(withheld_reason="")))
     ward = wards.first() or Ward()
     municipality.remember(ward.facts if ward.pk else municipality.Municipality())
     policy = PublicPolicy.objects.as_of(today).first()
@@ -92,6 +95,7 @@ def read(today: date) -> Setting:
         publishes_incidents=getattr(ward, "publishes_incidents", False),
         publishes_reports=(policy or ward).publishes_reports,
         has_assessments=getattr(ward, "has_assessments", False),
+        has_opinions=getattr(ward, "has_opinions", False),
         public_url=ward.public_url,
         accessibility_url=ward.accessibility_url,
         contact_url=ward.contact_url,

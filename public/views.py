@@ -167,7 +167,7 @@ def search(request: HttpRequest) -> HttpResponse:
         return show(request, "contents", known, {"items": items})
     text = request.GET.get("q", "").strip()[: searching.LONGEST]
     found, kind = searching.find(text, known), request.GET.get("kind", "")
-    per_page = searching.QUOTED_MINUTES if kind == searching.MINUTES else PER_PAGE
-    page = page_of(request, [hit for hit in found.hits if kind in ("", hit.kind)], per_page)
+    per_page = searching.QUOTED_MINUTES if kind in (searching.MINUTES, searching.COUNCIL) else PER_PAGE
+    page = page_of(request, found.of_kind(kind), per_page)
     page = replace(page, rows=searching.shown(page.rows, known))
     return show(request, "search", known, {"text": text, "found": found, "kind": kind, "page": page})

@@ -12,10 +12,12 @@ from django.views.decorators.http import require_GET
 from common.text import row_number
 from councils.follow_ups import services
 from councils.follow_ups.forms import AnswerForm, CreateFollowUpForm, DropForm, EditFollowUpForm, ReportForm
+from councils.letters.drafting import departments_of
+from councils.letters.queries import with_conditions
 from councils.meetings.views.steps import (
     MeetingFormView,
 )
-from councils.models import FollowUp, FollowUpStatus, Utterance
+from councils.models import CouncilLetter, FollowUp, FollowUpStatus, Utterance
 from organization import rules
 from organization.department_names import full_name_of
 from web.columns import Column, Kind, state_column
@@ -105,11 +107,24 @@ class CreateFollowupView(MeetingFormView):
         said = Utterance.objects.filter(minutes__meeting=self.object, is_removed=False)
         return said.filter(pk=row_number(self.request.GET.get("utterance", ""))).first()
 
+    @cached_property
+    def opinion(self) -> CouncilLetter | None:
+        """`?opinion=` takes the conditions of a 答申書."""
+        key = row_number(self.request.GET.get("opinion", ""))
+        if key is None:
+            return None
+        return with_conditions().filter(pk=key, item__meeting=self.object).first()
+
     def get_initial(self) -> dict[str, Any]:
+        if self.opinion is not None:
+            departments = departments_of(self.opinion.item)
+            department = departments[0] if len(departments) == 1 else None
+            return {"task": self.opinion.conditions, "department": department}
         return {"passage": self.utterance.text} if self.utterance else {}
 
     def perform(self, form: Any) -> Any:
-        return self.call_service(utterance=self.utterance, **form.cleaned_data)
+        item = self.opinion.item if self.opinion else None
+        return self.call_service(utterance=self.utterance, item=item, **form.cleaned_data)
 
 
 class FollowupFormView(MeetingFormView):

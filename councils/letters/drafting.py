@@ -116,6 +116,9 @@ def _opinion_words(letter: CouncilLetter, item: AgendaItem) -> dict[str, str]:
         words["title"] = request.title
         words["citation"] = Dispatch.objects.of(request.PAPER_KIND, request.pk).get().citation
         events.append(f"{format_date(request.paper_day)}　諮問")
+        # The 諮問書 is never published. What was drafted before a PDF took its place was never asked.
+        if request.upload_id is None and request.question != request.title:
+            events.append(f"諮問事項：{_with_plain_breaks(request.question)}")
     for heard in queries.items_of(letter.consultation).filter(outcome__is_undone=False):
         result = heard.outcome.get_result_display()
         if heard.meeting.lacked_quorum and heard != item:

@@ -55,6 +55,11 @@ def outdated() -> QuerySet[CouncilLetter]:
     return CouncilLetter.objects.in_force().filter(~_is_up_to_date())
 
 
+def with_conditions() -> QuerySet[CouncilLetter]:
+    """Return the opinions in force whose conditions can become a 要対応事項."""
+    return CouncilLetter.objects.in_force().filter(_is_up_to_date(), kind=LetterKind.OPINION).exclude(conditions="")
+
+
 def closed_items() -> QuerySet[AgendaItem]:
     return AgendaItem.objects.filter(Q(is_public=False) | Q(meeting__is_public=False), is_removed=False)
 

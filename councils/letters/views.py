@@ -50,6 +50,8 @@ def view_councilletter(request: SignedInRequest, pk: int) -> HttpResponse:
     }
     if rules.may(request.user, issues.ACTION):
         context |= {"steps": letter_steps(letter), "flagged_files": flagged([letter.upload])}
+        if queries.with_conditions().filter(pk=pk).exists():
+            context |= {"offers_conditions": True, "follow_ups": letter.item.follow_ups.all()}
     return render(request, "councils/letter.html", context)
 
 
@@ -100,7 +102,7 @@ class DraftConsultationLetterView(MeetingPartMixin, MeetingFormView):
 class DraftOpinionView(DraftConsultationLetterView):
     kind = LetterKind.OPINION
     heading = "答申書の作成"
-    explanation = "「{object}」の結果、付された条件および審議の経過が、下書きに入ります。"
+    explanation = "「{object}」の諮問事項、結果、付された条件および審議の経過が、下書きに入ります。"
 
 
 class LetterFormView(ServiceFormView):
@@ -137,6 +139,9 @@ class ConfirmOpinionView(LetterPreviewView):
     heading = "会長の確認の記録"
     submit_label = "記録"
 
+    def get_explanation(self) -> str:
+        return forms.day_note(self.object)
+
     def get_initial(self) -> dict[str, str]:
         return {"confirmed_by": drafting.chair_of(self.object.consultation.body, self.today)}
 
@@ -156,6 +161,9 @@ class IssueLetterView(IssueMixin, LetterPreviewView):
     heading = "{object}の発出"
     submit_label = "発出"
     success_message = "{object}を発出しました。"
+
+    def get_explanation(self) -> str:
+        return forms.day_at_issue_note(self.object, is_recorded=self.standing.may_record)
 
     def sending_day(self) -> date:
         return self.today

@@ -10,6 +10,7 @@ from django.db import connection
 from django.test import Client
 from django.test.utils import CaptureQueriesContext
 from django.urls import reverse
+from lxml import html
 
 from councils.agenda.services.agenda import correct_consultation_number
 from councils.agenda.services.carry_overs import add_carried_items
@@ -97,13 +98,15 @@ def letter_tasks(user):
 
 
 def public_traces(opinion):
-    """Return whether its page, its PDF, the list and the search have it."""
+    """Return whether its page, its PDF, the list, the news and the search have it."""
     client = Client()
     key = opinion.publication.key
     served = {
         client.get(reverse(name, args=[key])).status_code == 200 for name in ("public_opinion", "public_opinion_pdf")
     }
-    return served | {str(key) in client.get(url).text for url in ("/public/council/", "/public/search/?q=指針")}
+    (kind,) = html.fromstring(client.get("/public/council/").text).xpath("//input[@name='kind']/@value")
+    urls = ("/public/", "/public/council/", "/public/search/?q=指針", f"/public/search/?q=指針&kind={kind}")
+    return served | {str(key) in client.get(url).text for url in urls}
 
 
 def test_a_consultation_goes_over_two_meetings_to_its_published_opinion_with_nothing_typed_twice(w):
@@ -157,6 +160,45 @@ def test_a_consultation_goes_over_two_meetings_to_its_published_opinion_with_not
         assert "【諮問第１号】" in minutes
         assert str(key) in minutes
     assert (Consultation.objects.count(), letter_tasks(w.secretary)) == (1, [])
+
+
+def test_a_continued_item_is_offered_to_a_later_meeting_only(w):
+    letters.issued(letters.drafted(w.item, LetterKind.CONSULTATION))
+    record_outcome(w.item, result=Result.CONTINUED, actor=SYSTEM)
+    sitting(members=0, term=w.term, held_on=TODAY - timedelta(40))
+    later = sitting(members=0, term=w.term, held_on=TODAY)
+    (task,) = tasks(w.secretary, "carried_items")
+    assert task.step_url == reverse("view_agenda", args=[later.pk])
+    visitor = Visitor(w.secretary)
+    page = visitor.open(f"{reverse('put_on_agenda', args=[later.pk])}?kind=consultation")
+    assert "案件以外の議題を追加" in page.response.text
+    text = press(visitor, page, "持越しの議題を追加").response.text
+    assert "1件追加しました" in text
+    assert "確認して確定してください" not in text
+
+
+def test_the_forms_say_beforehand_that_the_date_will_move(w):
+    choose()
+    draft = letters.drafted(letters.decided(w.item))
+    attached = letters.opinion_draft(w.meeting, upload=Upload("答申.pdf", pdf()))
+    client = browser(w.secretary)
+    for route in ("edit_council_letter", "confirm_opinion", "issue_council_letter"):
+        assert "に改めて印刷します" in client.get(reverse(route, args=[draft.pk])).text
+        assert "に改めて印刷します" not in client.get(reverse(route, args=[attached.pk])).text
+
+
+def test_an_opinion_quotes_the_question_and_hands_its_conditions_on(w):
+    question = "保存期間を短縮することの可否"
+    letters.issued(letters.edited(letters.drafted(w.item, LetterKind.CONSULTATION), question=question))
+    opinion = letters.issued(letters.drafted(letters.decided(w.item)))
+    visitor = Visitor(w.secretary)
+    page = visitor.open(opinion.get_absolute_url())
+    assert f"諮問事項：{question}" in page.response.text
+    assert "確認（会長）" not in page.response.text
+    assert "確認（会長）" in browser(w.clerk).get(opinion.get_absolute_url()).text
+    press(visitor, press(visitor, page, "条件を要対応事項に登録"), "登録")
+    follow_up = w.item.follow_ups.get()
+    assert (follow_up.task, follow_up.department.name) == (CONDITIONS, "収納課")
 
 
 def test_an_opinion_leaves_the_public_pages_with_each_of_its_grounds(w):

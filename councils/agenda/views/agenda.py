@@ -210,6 +210,7 @@ def put_on_agenda(request: HttpRequest, pk: int) -> HttpResponse:
         "page": page,
         "kind": kind,
         "chosen": chosen,
+        "carried": list(carried_over(meeting)),
         "only_reported": WORDS if kind == BlockKind.CONSULTATION and not asked else "",
         "asked_too_late": set(too_late.values_list("pk", flat=True)),
         "kinds": [(code, BlockKind(code).label) for code in ROUTES],
@@ -253,7 +254,10 @@ class AddCarriedItemsView(MeetingActionView):
     service = add_carried_items
 
     def get_success_message(self, result: Any) -> str:
-        return f"持ち越された議題を{len(result)}件追加しました。資料も複写したので、確認して確定してください。"
+        added = f"持ち越された議題を{len(result)}件追加しました。"
+        if self.object.papers.filter(item__in=result, is_ready=False).exists():
+            return f"{added}資料を複写したので、未確定のものを確認して確定してください。"
+        return added
 
 
 class RefreshAgendaView(MeetingActionView):

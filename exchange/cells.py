@@ -19,6 +19,7 @@ from common.plausibility.kinds import Kind
 from common.tables.characters import same_text
 from common.text import as_seen, name_key, search_key, without_radicals
 from common.values import Read, T, counts, dates, listed, without_note
+from common.values.choices import listed_choices
 from common.wareki import BLANK, DateTextError, PartialDate, Precision, readings_without_era
 from exchange.drafts import Remark
 
@@ -311,8 +312,7 @@ class Choices(Choice):
 
     def clean(self, value: Any, row: Any = None, **kwargs: Any) -> list[Any]:
         """The codes in the order of the form, each once."""
-        text = plain(value)
-        parts = text.split("\n") if self.joint == "\n" else listed(text)
+        parts = self.split(plain(value))
         words = (self.known_word(part.strip(), self.knows, kwargs.get("draft")) for part in parts if part.strip())
         return self._in_order(dict.fromkeys(map(self.code_of, words)))
 
@@ -324,9 +324,25 @@ class Choices(Choice):
         """Whether the same boxes are ticked."""
         return self._in_order(old or ()) == new
 
+    def split(self, text: str) -> list[str]:
+        return text.split("\n") if self.joint == "\n" else listed(text)
+
     def _in_order(self, codes: Iterable[Any]) -> list[Any]:
         known = list(self.labels)
         return sorted(codes, key=lambda code: known.index(code) if code in known else len(known))
+
+
+class CustomChoices(Choices):
+    """The choices of a custom field may also be separated by 「・」 or 「／」."""
+
+    def split(self, text: str) -> list[str]:
+        return listed_choices(text, self.knows)
+
+    def matched(self, text: str, meant: Mapping[str, str]) -> str:
+        """Replace the parts whose `name_key` the user has matched, and keep the others."""
+        parts = listed_choices(text, lambda words: self.knows(words) or name_key(words) in meant)
+        replaced = [meant.get(name_key(part), part) for part in parts]
+        return text if replaced == parts else self.joint.join(replaced)
 
 
 class Lines(Text):

@@ -11,7 +11,7 @@ from common.tables.limits import MAX_BYTES, MAX_FILES, MEGABYTE, check_files
 from common.tables.reading import ACCEPTED
 from common.tables.shapes import TableError
 from common.text import name_key
-from exchange.cells import Day
+from exchange.cells import Choices, Day
 from exchange.columns import Column
 from exchange.importing.books import BESIDE
 from exchange.importing.headings import GUESSED, VERDICTS, looks_sensitive
@@ -212,8 +212,11 @@ class ColumnsForm(WardForm):
 class ValuesForm(WardForm):
     """値の対応: what each unknown value means, once for all its rows. Those matched before can be changed."""
 
-    def __init__(self, *args: Any, report: dict[str, Any], options: Options, **kwargs: Any) -> None:
+    def __init__(
+        self, *args: Any, report: dict[str, Any], options: Options, columns: Sequence[Column] = (), **kwargs: Any
+    ) -> None:
         super().__init__(*args, **kwargs)
+        self.cell_widgets = {column.label: column.widget for column in columns}
         self.choices: dict[str, list[str]] = report.get("choices", {})
         matched = [
             {"column": label, "value": value, "meant": meant}
@@ -248,8 +251,16 @@ class ValuesForm(WardForm):
             fitting = fitting or [choice for choice in choices if name_key(choice).endswith(key)]
             if len(fitting) == 1:
                 self.cleaned_data[name] = fitting[0]
-            else:
+            elif not self._lists_choices(one["column"], self.cleaned_data[name]):
                 self.add_error(name, "台帳の値が1つに決まりません。入力欄に表示される候補から選択してください。")
+
+    def _lists_choices(self, label: str, text: str) -> bool:
+        """A column of several choices takes 紙、電子 for 両方."""
+        widget = self.cell_widgets.get(label)
+        if not isinstance(widget, Choices):
+            return False
+        parts = widget.split(text)
+        return bool(parts) and all(map(widget.knows, parts))
 
     def arguments(self) -> dict[str, Any]:
         """The field `values` of Options."""

@@ -46,12 +46,13 @@ def run_page(request: HttpRequest, run: ImportRun, report: dict[str, Any]) -> di
     """取込みの内容: how it stands, and what may be done."""
     waits = is_at_work(run)
     is_asking = run.status == RunState.REFUSED and bool(report.get("missing") and report.get("questions"))
+    open_columns = tuple(f"列「{asked['heading']}」" for asked in report.get("questions", ()) if "heading" in asked)
     return {
         **reading_page(report),
         "question": () if run.status == RunState.READY else _question(report),
         "files": run.files,
         "warnings": [words for words in run.notes if SENSITIVE in words],
-        "notes": [words for words in run.notes if SENSITIVE not in words],
+        "notes": [words for words in run.notes if SENSITIVE not in words and not words.startswith(open_columns)],
         "run": run,
         "state": (RunState.ASKING.label, *LOOKS[RunState.ASKING]) if is_asking else look_of(run),
         "is_asking": is_asking,

@@ -88,7 +88,7 @@ class RegisterResource(Resource):
         labels = list(dict.fromkeys([*labels, *(label for record in records for label in record.corrected)]))
         fill_in(records, options.constants)
         self.records, labels = self.arrange(records, labels)
-        match_values(self.records, options.values)
+        match_values(self.records, options.values, {column.label: column.widget for column in self.columns})
         lacking = {column.label: "" for column in self.columns if column.required}
         dataset = Dataset(headers=list(labels))
         for record in self.records:

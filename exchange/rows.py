@@ -8,6 +8,7 @@ from functools import cached_property
 from typing import Any, Self
 
 from common.text import name_key
+from exchange.cells import CustomChoices, Text
 from exchange.drafts import Remark
 from exchange.options import LeftOut
 from exchange.questions import Question
@@ -176,14 +177,21 @@ def fill_in(records: Sequence[Record], constants: Mapping[str, str]) -> None:
         record.given |= frozenset(given)
 
 
-def match_values(records: Sequence[Record], values: Mapping[str, Mapping[str, str]]) -> None:
+def match_values(
+    records: Sequence[Record], values: Mapping[str, Mapping[str, str]], widgets: Mapping[str, Text]
+) -> None:
     """Replace what the user has matched: a whole cell, or one of the values that it lists."""
     for label, pairs in values.items():
         meant = {name_key(old): new for old, new in pairs.items()}
+        widget = widgets.get(label)
         for record in records:
             text = record.cells.get(label, "")
-            parts = [text] if name_key(text) in meant else _PARTS.split(text)
-            matched = "".join(meant.get(name_key(part), part) for part in parts)
+            if name_key(text) in meant:
+                matched = meant[name_key(text)]
+            elif isinstance(widget, CustomChoices):
+                matched = widget.matched(text, meant)
+            else:
+                matched = "".join(meant.get(name_key(part), part) for part in _PARTS.split(text))
             if matched != text:
                 record.cells[label] = matched
                 record.remarks.append(Remark(label, f"「{text[:40]}」は、指定のとおり「{matched[:40]}」と読みました。"))

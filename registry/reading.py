@@ -36,7 +36,11 @@ def contents(version: ActivityVersion) -> list[Line]:
 
 
 def custom_lines(version: FiledVersion) -> list[Line]:
-    return [Line(field.label, field.text_in(version.custom_values)) for field in custom_values.fields_of(version)]
+    found = []
+    for field in custom_values.fields_of(version):
+        mark = "" if field.is_public else custom_values.INTERNAL_MARK
+        found.append(Line(field.label + mark, field.text_in(version.custom_values)))
+    return found
 
 
 def _standard_lines(version: ActivityVersion) -> list[Line]:

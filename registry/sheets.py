@@ -45,7 +45,7 @@ def context(values: Values, layout: Mapping[str, Any], baseline: Values | None =
         "collected_from": form.option_row("collected_from", ["collection_note"], inline=True),
         "sensitive": form.option_row("sensitive", inline=True),
         "deceased": form.option_row("deceased", inline=True),
-        "custom": custom_sheets.rows(values.get(custom_sheets.KEY, [])),
+        "custom": custom_sheets.rows([custom_sheets.marked(box) for box in values.get(custom_sheets.KEY, [])]),
         "links": [form.option_row(key, inline=True) for key in links.BOXES if key in layout["wording"]["labels"]],
     }
 

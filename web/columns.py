@@ -61,6 +61,7 @@ class Column:
     order    an expression to sort by instead
     is_extra  shown and exported only on request (`extra_column`)
     is_multiple  the expression is the text of a JSON list of `choices`; a row is found and counted under each
+    is_counted_together  a row has one value of the expression, so 条件を追加 counts all such columns in one query
     group    its line in 条件を追加
     """
 
@@ -83,6 +84,7 @@ class Column:
     is_extra: bool = False
     group: str = "基本"
     is_multiple: bool = False
+    is_counted_together: bool = False
 
     @cached_property
     def name(self) -> str:

@@ -1,6 +1,6 @@
 """取込みのページ: upload, look at every row, confirm."""
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 from io import BytesIO
 from typing import Any
 
@@ -17,6 +17,7 @@ from common.templatetags.ui import chip
 from common.views import download, go_to
 from exchange import presenting, registers, services
 from exchange.applying import report_of
+from exchange.columns import Column as RegisterColumn
 from exchange.forms import ColumnsForm, UploadForm, ValuesForm
 from exchange.models import ImportRun, RunState
 from exchange.options import Options
@@ -85,7 +86,7 @@ class ImportValuesView(ServiceFormView):
     """値の対応."""
 
     form_class = ValuesForm
-    form_takes = {"report": "report", "options": "said"}
+    form_takes = {"report": "report", "options": "said", "columns": "answered_columns"}
     service = services.match
     template_name = "exchange/import_values.html"
     context_object_name = "run"
@@ -97,6 +98,15 @@ class ImportValuesView(ServiceFormView):
     @cached_property
     def report(self) -> dict[str, Any]:
         return report_of(self.object)
+
+    @property
+    def columns(self) -> list[Any]:
+        return registers.get(self.object.register).resource().columns
+
+    @property
+    def answered_columns(self) -> Sequence[RegisterColumn]:
+        """Only an answer needs them, and reading them costs queries."""
+        return self.columns if self.request.method == "POST" else ()
 
     @property
     def said(self) -> Options:
@@ -115,10 +125,6 @@ class ImportColumnsView(ImportValuesView):
     form_class = ColumnsForm
     form_takes = {"report": "report", "options": "said", "columns": "columns", "can_keep": "can_keep"}
     template_name = "exchange/import_columns.html"
-
-    @property
-    def columns(self) -> list[Any]:
-        return registers.get(self.object.register).resource().columns
 
     @property
     def can_keep(self) -> bool:
@@ -205,7 +211,9 @@ def _run(request: HttpRequest, pk: int, action: str) -> ImportRun:
 def announce_custom_fields(request: HttpRequest, headings: Iterable[str]) -> None:
     names = "」「".join(headings)
     messages.success(
-        request, f"「{names}」を、公表しない独自項目として追加しました。設定は、マスタ管理で変更できます。"
+        request,
+        f"「{names}」を、公表しない独自項目として追加しました。"
+        "公表する場合は、マスタ管理の「独自項目」で、この項目の「公表する」を選択してください。",
     )
 
 

@@ -143,7 +143,11 @@ class KeepColumnForm(WardForm):
         super().__init__(data)
         self.headings = headings
         self.fields["question"].choices = list(headings.items())  # type: ignore[attr-defined]
-        self.fields["custom_kind"] = forms.ChoiceField(label="入力方法", choices=list(kinds.items()))
+        heading = headings.get(data.get("question", ""), "")
+        missing = f"列「{heading}」の入力方法を選択してから、「独自項目として追加」を押してください。"
+        self.fields["custom_kind"] = forms.ChoiceField(
+            label="入力方法", choices=list(kinds.items()), error_messages={"required": missing}
+        )
 
     @property
     def heading(self) -> str:

@@ -6,7 +6,8 @@ from datetime import date, timedelta
 
 from common.plausibility.kinds import Kind, normalised
 from common.text import name_key
-from common.values import dates, listed, ticks
+from common.values import dates, ticks
+from common.values.choices import listed_choices
 from common.values.ticks import TICKED, UNTICKED
 from common.wareki import format_date
 from exchange.cells import Answer, Choice, Day, PartialDay, used
@@ -131,7 +132,7 @@ def words_to_choose(cells: Iterable[str], *, is_multiple: bool) -> list[str]:
         if boxes := _BOX.findall(cell):
             words = [label.strip("、,・ 　\n") for _, label in boxes]
         elif is_multiple:
-            words = listed(cell)
+            words = listed_choices(cell)
         else:
             words = [" ".join(cell.split())]
         for word in words:

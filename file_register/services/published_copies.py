@@ -10,7 +10,7 @@ from file_register import sheets
 from file_register.kinds import FileStatus
 from file_register.models import PersonalFileVersion, PublicEntry, PublishedState
 from history.writing import Write
-from registry.custom_fields.values import public_values
+from registry.custom_fields.values import public_values, with_internal_values
 from registry.procedure.steps import store
 
 
@@ -25,9 +25,14 @@ def keep_published_words(row: PersonalFileVersion, write: Write, fields: Sequenc
                 **{name: getattr(version, name) for name in fields}, file_id=row.file_id, replaces=version,
                 department_id=version.department_id, status=FileStatus.WITHDRAWN, is_published_copy=True,
             )  # fmt: skip
-            _point(version, store(copy, write), write)
-        elif is_same and version.is_published_copy and version.replaces_id == row.pk:
-            _point(version, row, write)
+            _point(version, store(copy, write, custom_values=with_internal_values(version, row)), write)
+        elif version.is_published_copy and version.replaces_id == row.pk:
+            # An internal value was not published, so it follows the correction: its field may become public.
+            custom_values = with_internal_values(version, row)
+            if is_same:
+                _point(version, row, write)
+            elif custom_values != version.custom_values:
+                store(version, write, custom_values=custom_values)
 
 
 def _words(version: PersonalFileVersion) -> tuple[Any, ...]:

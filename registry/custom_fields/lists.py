@@ -1,6 +1,7 @@
 """The custom fields as columns of a list, and in the Django admin."""
 
 from collections.abc import Sequence
+from dataclasses import replace
 from functools import partial
 from operator import attrgetter
 
@@ -23,7 +24,8 @@ GROUP = "独自項目"
 def with_custom_columns(columns: Sequence[Column], register: str, path: str = "custom_values") -> list[Column]:
     """`path` leads from a row of the list to its values, so the cells cost no query."""
     taken = {column.name for column in columns}
-    found = list(columns)
+    # The choices are counted in the query that a standard column of both registers needs anyway.
+    found = [replace(column, is_counted_together=column.expression == "has_sensitive") for column in columns]
     for field in defined_fields(register):
         label = field.label
         if label in taken:
@@ -35,6 +37,7 @@ def with_custom_columns(columns: Sequence[Column], register: str, path: str = "c
             kind=Kind.CHOICE if field.options else Kind.TEXT,
             choices=field.option_labels,
             is_multiple=field.kind == CustomField.Kind.MULTIPLE,
+            is_counted_together=bool(field.options),
             is_extra=True,
             group=GROUP,
         )

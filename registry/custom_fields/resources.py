@@ -4,7 +4,7 @@ from collections.abc import Iterable, Mapping, Sequence
 
 from common.text import name_key
 from common.values import listed
-from exchange.cells import Choice, Choices, Text, UnknownValueError, plain
+from exchange.cells import Choice, CustomChoices, Text, UnknownValueError, plain
 from exchange.columns import Column
 from exchange.drafts import Draft
 from exchange.importing.values import words_to_choose
@@ -30,6 +30,8 @@ class CustomColumn(Column):
             super().save(instance, row, is_m2m, **kwargs)
         except UnknownValueError as error:
             advice = "新しい選択肢は、マスタ管理の「独自項目」で追加してから、再確認してください。"
+            if isinstance(self.widget, CustomChoices):
+                advice += "複数に当たる場合は、「値の対応」で指定してください。"
             raise ValueError(f"{error}。{advice}") from error
 
     def _keeps_standing(self, draft: Draft) -> bool:
@@ -52,7 +54,7 @@ def _widget(field: CustomField, former_states: Sequence[CustomField]) -> Text:
                 former_codes[label] = code
     if field.kind == CustomField.Kind.SINGLE:
         return Choice(labels, former_codes)
-    widget = Choices(labels, former_codes)
+    widget = CustomChoices(labels, former_codes)
     if listed(widget.joint.join(labels.values())) != list(labels.values()):  # as after a bracket that is never closed
         widget.joint = "\n"
     return widget

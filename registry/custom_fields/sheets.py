@@ -5,6 +5,7 @@ from datetime import date, datetime
 from typing import NamedTuple
 
 from printing.cells import Filler, Row
+from registry.custom_fields.values import INTERNAL_MARK
 from registry.models import ActivityStatus, CustomField, FiledVersion
 from registry.models.custom_fields import Values, defined_fields
 
@@ -23,6 +24,13 @@ class CustomBox(NamedTuple):
 def boxes(fields: Iterable[CustomField], values: Values) -> list[CustomBox]:
     printed = [field for field in fields if field.applies_to(values)]
     return [CustomBox(field.name, field.label, field.text_in(values), field.is_public) for field in printed]
+
+
+def marked(box: CustomBox) -> CustomBox:
+    """Among public boxes, an internal one must say that it is not for residents."""
+    if box.is_public:
+        return box
+    return box._replace(label=f"{box.label}\n{INTERNAL_MARK}")
 
 
 def rows(custom_boxes: Sequence[CustomBox], blank: str = "") -> list[Row]:

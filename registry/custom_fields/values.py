@@ -8,6 +8,8 @@ from history.conflicts import Difference
 from registry.models import CustomField, FiledVersion
 from registry.models.custom_fields import KEY_PREFIX, CustomValuesField, Value, Values, defined_fields
 
+INTERNAL_MARK = "（庁内用）"  # behind the label of a field that is not public
+
 
 def is_custom(name: str) -> bool:
     return name.startswith(KEY_PREFIX) and name.removeprefix(KEY_PREFIX).isdecimal()
@@ -72,6 +74,13 @@ def public_values(version: FiledVersion) -> dict[str, Value]:
         return {}
     public_names = {field.name for field in defined_fields(version.REGISTER) if field.is_public}
     return {name: value for name, value in version.custom_values.items() if name in public_names}
+
+
+def with_internal_values(version: FiledVersion, source: FiledVersion) -> dict[str, Value]:
+    """Return the public values of `version` and the other values of `source`."""
+    public = public_values(source)
+    internal = {name: value for name, value in source.custom_values.items() if name not in public}
+    return public_values(version) | internal
 
 
 def differences(before: FiledVersion, after: FiledVersion) -> list[Difference]:

@@ -144,11 +144,25 @@ class ListQuery:
             )
             values = self._of(name)
             return Counter(facet.token(values[key]) for key in keys if key in values)
+        if without_own and facet.column.is_counted_together and name not in self.conditions:
+            return self._joint_counts[name]
         groups = self._filtered(conditions).order_by().values(facet_value=facet.expression)
         found: Counter[str] = Counter()
         for group in groups.annotate(facet_count=Count("pk", distinct=True)):
             for token in facet.tokens(group["facet_value"]):
                 found[token] += group["facet_count"]
+        return found
+
+    @cached_property
+    def _joint_counts(self) -> dict[str, Counter[str]]:
+        facets = [self.facet(name) for name, column in self.offered.items() if column.is_counted_together]
+        expressions = {f"facet_value_{index}": facet.expression for index, facet in enumerate(facets)}
+        groups = self._filtered(self.conditions).order_by().values(**expressions)
+        found: dict[str, Counter[str]] = {facet.column.name: Counter() for facet in facets}
+        for group in groups.annotate(facet_count=Count("pk", distinct=True)):
+            for facet, alias in zip(facets, expressions, strict=True):
+                for token in facet.tokens(group[alias]):
+                    found[facet.column.name][token] += group["facet_count"]
         return found
 
     # The columns

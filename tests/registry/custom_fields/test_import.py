@@ -91,7 +91,8 @@ def test_a_towns_register_comes_back_without_a_difference(office):
     send(office, reverse("revise_activity", args=[first.pk]), starts_on=later, reason="改正", **{period.name: "c2"})
     change = filings.register(filings.submit(first.replaced_by.get(), actor=SYSTEM), on=later, actor=SYSTEM)
     printed = fold(text_of(office.get(reverse("print_activity", args=[change.pk])).getvalue()))
-    assert "保存期間10年廃棄方法裁断、溶解" in printed
+    assert "保存期間10年廃棄方法裁断、溶解" in printed.replace(fold("（庁内用）"), "")
+    assert printed.count("庁内用") == 3
 
     exports = {}
     for code, suffix, day in (("xlsx", "xlsx", timezone.localdate()), ("csv-cp932", "csv", later)):
@@ -124,3 +125,33 @@ def test_a_column_that_cannot_be_a_choice_is_refused_and_kept_as_a_text(office):
 
     assert confirm(office, run) == ("applied", 0, 1, 0)
     assert texts(version) == ["見本条例", place]
+
+
+def upload_media(client, *cells):
+    DepartmentFactory(name="収納課")
+    rows = [[*row[:6], cell] for row, cell in zip(ROWS, cells, strict=False)]
+    return upload(client, table(*rows, header=[*HEADER[:6], "廃棄方法"]))
+
+
+def test_several_choices_keep_every_part(office):
+    custom_field("activity", "廃棄方法", "multiple", ["裁断", "溶解", "消去", "消去・破壊"])
+    run = upload_media(office, "裁断／消去・破壊", "細断・溶解", "両方")
+    page = reverse("import_values", args=[run.pk])
+    assert [asked["value"] for asked in office.get(page).context["form"].asked] == ["細断", "両方"]
+    assert send(office, page, value_0="裁断", value_1="溶解、焼却").status_code == 422
+    assert send(office, page, value_0="裁断", value_1="溶解、消去").status_code == 303
+
+    assert confirm(office, run) == ("applied", 3, 0, 0)
+    stored = [texts(version) for version in ActivityVersion.objects.order_by("pk")]
+    assert stored == [["裁断、消去・破壊"], ["裁断、溶解"], ["溶解、消去"]]
+
+
+def test_an_open_column_becomes_a_field_with_each_part_as_a_choice(office):
+    run = upload_media(office, "裁断・溶解", "溶解／消去（HDD・SSD）")
+    page = reverse("view_import", args=[run.pk])
+    assert "列「廃棄方法」は取り込みません" not in office.get(page).text
+    assert "列「廃棄方法」の入力方法を選択してから" in keep(office, run, "廃棄方法", "").text
+
+    keep(office, run, "廃棄方法", "multiple")
+    assert "この項目の「公表する」" in office.get(page).text
+    assert list(CustomField.objects.get().option_labels.values()) == ["裁断", "溶解", "消去（HDD・SSD）"]

@@ -120,7 +120,7 @@ def test_changes_and_corrections_merge_field_by_field(kind, office):
         {text.name: "見本条例", single.name: "c2"},
     ]
     then = html.fromstring(office.get(filings.page_of(first), {"as_of": later}).text)
-    assert then.xpath("normalize-space(//dt[.='保存期間']/following-sibling::dd)") == "10年"
+    assert then.xpath("normalize-space(//dt[.='保存期間（庁内用）']/following-sibling::dd)") == "10年"
     story = office.get(reverse(f"{kind.route}_history", args=[getattr(first, kind.register).pk])).context["story"]
     written = {(line.label, line.before, line.after) for write in story.writes for line in write.changes}
     assert {("保存期間", "5年", "10年"), ("根拠法令", "誤記条例", "見本条例")} <= written
@@ -255,3 +255,42 @@ def test_labels_hints_choices_and_values_stay_text(kind, office):
     for table in (f"{listed}?export=csv-utf8&items=all", reverse("public_register_csv", args=[kind.public])):
         rows = csv.reader(office.get(table).getvalue().decode("utf-8-sig").splitlines())
         assert [cell[0] for row in rows for cell in row if words in cell] == ["'"] * 4
+
+
+def test_the_page_and_the_sheet_mark_an_internal_field(kind, office):
+    field = custom_field(kind.register)
+    version = kind.registered(**{field.name: "見本条例"})
+    assert "根拠法令（庁内用）" in office.get(filings.page_of(version)).text
+    assert "庁内用" in sheet_html(kind.sheet, version)
+
+    field.store_as(SYSTEM, action="load_demo", is_public=True)
+    assert "庁内用" not in office.get(filings.page_of(version)).text + sheet_html(kind.sheet, version)
+
+
+def test_a_value_corrected_while_internal_goes_out_corrected(kind, office, client):
+    first = custom_field(kind.register)
+    second = custom_field(kind.register, "保管場所")
+    version = kind.registered(**{first.name: "誤記条例", second.name: "誤記倉庫"})
+    page = publish(kind, version)
+    for typed in ({"purpose": "別の目的", first.name: "見本条例"}, {second.name: "見本倉庫"}):
+        assert send(office, url("correct", kind, version), reason="誤記", **typed).status_code == 303
+    for field in (first, second):
+        field.store_as(SYSTEM, action="load_demo", is_public=True)
+
+    text = client.get(page).text
+    assert "見本条例" in text
+    assert "見本倉庫" in text
+    assert "誤記倉庫" not in text
+
+
+@pytest.mark.both_engines
+def test_the_picker_counts_all_choice_fields_in_one_query(kind, office):
+    _, single, multiple = three_fields(kind.register)
+    kind.registered(**{single.name: "c1", multiple.name: ["c1", "c2"]})
+    kind.registered(**{single.name: "c1", multiple.name: ["c2"]})
+    query = office.get(reverse(f"{kind.route}_list")).context["view"].query
+
+    with CaptureQueriesContext(connection) as queries:
+        assert query.counts("保存期間", without_own=True) == {"c1": 2}
+        assert query.counts("廃棄方法", without_own=True) == {"c1": 1, "c2": 2}
+    assert len(queries) == 1

@@ -3,7 +3,6 @@
 from datetime import date
 from functools import cached_property
 
-from django.db.models import QuerySet
 from django.forms import BaseForm
 from django.http import HttpResponse
 from django.shortcuts import render
@@ -76,7 +75,7 @@ def _refusal(request: SignedInRequest, letter: CouncilLetter) -> HttpResponse | 
 
 class DraftConsultationLetterView(MeetingPartMixin, MeetingFormView):
     kind = LetterKind.CONSULTATION
-    queryset: QuerySet = AgendaItem.objects.select_related("meeting__body", "consultation")
+    queryset = AgendaItem.objects.select_related("meeting__body", "consultation")
     form_class = forms.DraftForm
     heading = "諮問書の作成"
     explanation = "「{object}」の件名、諮問番号、根拠および担当課が、下書きに入ります。"

@@ -16,6 +16,7 @@ from common.fields import typed_date
 from file_register.services import abolish_personal_file
 from history.errors import DomainError
 from history.writing import SYSTEM
+from home.inbox import inbox_of
 from notices.models import Notice
 from organization.models import Role, Ward
 from organization.rules import NotPermitted
@@ -231,7 +232,12 @@ def test_the_leftovers_are_tasks_marks_and_faults_until_the_abolition_is_undone(
     assert set(tasks(ward.office)) == urls(ward.file, ward.work, ward.proposal)
     assert set(tasks(ward.office, code="watched_misfits")) == urls(ward.record, ward.use)
     assert "所管課が対応する台帳の点検" in browser(ward.office).get(reverse("home")).text
-    assert browser(ward.clerk).get(reverse("menu_counts")).json()["misfit_list"] == 2
+    # Of the clerk's two, one stands in the row of another deed of its case.
+    assert browser(ward.clerk).get(reverse("menu_counts")).json()["misfit_list"] == 1
+    following = [
+        deed.source.code for row in inbox_of(ward.clerk, timezone.localdate()).own.rows for deed in row.following
+    ]
+    assert following.count("misfits") == 1
     for user, row in [(ward.user, ward.use), *((user, row) for user in (ward.clerk, ward.office) for row in own)]:
         (links,) = marks(user, row).values()
         assert len(links) > 1
@@ -410,7 +416,7 @@ def test_a_condition_is_a_task_until_it_is_reported_as_met(ward):
     decision = {"council_date": made.COUNCIL_DATE, "consultation_number": "5", "conditions": "年1回報告すること"}
     proposal = settling.decide_proposal(accepted, **decision, actor=SYSTEM)
     assert set(tasks(ward.clerk)) == {fault.url for fault in checked(ward, "linkages").faults} == urls(proposal)
-    assert tasks(ward.clerk)[url_of(proposal)].day == timezone.localdate()
+    assert tasks(ward.clerk)[url_of(proposal)].day == timezone.localdate() + timedelta(days=30)
     conditions.fulfil_conditions(proposal, met_on=timezone.localdate(), report="報告した。", actor=ward.clerk)
     assert tasks(ward.clerk) == {}
     conditions.undo_fulfilment(proposal, reason=REASON, actor=ward.clerk)

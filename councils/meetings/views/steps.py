@@ -2,6 +2,7 @@
 
 from typing import Any
 
+from django.db.models import QuerySet
 from django.http import HttpRequest
 from django.shortcuts import get_object_or_404
 from django.urls import reverse
@@ -23,7 +24,7 @@ def find_meeting(request: HttpRequest, action: str, pk: int) -> Meeting:
 class MeetingMixin(ServiceView):
     """About a meeting, or a row that has one; `section` is the page of the meeting that one goes back to."""
 
-    queryset = _MEETINGS
+    queryset: QuerySet = _MEETINGS
     section = "view_meeting"
 
     @cached_property

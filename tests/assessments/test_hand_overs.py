@@ -185,7 +185,7 @@ def test_from_the_first_question_to_the_publication_in_21_page_loads(people, set
     public = Visitor()
     page = public.open(reverse("public_assessments"))
     files = [one.get("href") for one in page.buttons() if "評価書" in one.text_content()]
-    assert [public.client.get(url).content[:4] for url in files] == [b"%PDF"] * 2
+    assert [public.client.get(url).getvalue()[:4] for url in files] == [b"%PDF"] * 2
     row = Assessment.objects.get()
     assert (row.status, row.work.held_from, row.reviewed_on) == (AssessmentStatus.DONE, date(2027, 6, 1), held_on)
     assert (row.review_body, row.printed_departments) == (meeting.body.name, "税務課")

@@ -13,7 +13,7 @@ from councils.models import MeetingPaper
 from councils.upgrading import after_migrate
 from history.writing import SYSTEM
 from home.searching import results
-from incidents.models import Incident, Measure
+from incidents.models import Incident, Measure, Statement
 from organization import rules
 from organization.models import User
 from records.models import Paper, PaperSection, Proposal
@@ -63,6 +63,9 @@ def mark_every_text(tables):
 
 
 def in_sight(user, owner):
+    if owner is Statement:  # its page asks about its incident
+        incidents = rules.permitted(Incident.objects.all(), user, "view_statement")
+        return set(Statement.objects.filter(incident__in=incidents).values_list("pk", flat=True))
     rows = rules.permitted(owner.objects.all(), user, page_of(owner))
     if owner is Paper:  # what the council got is also a 会議資料, which all staff may print
         given = MeetingPaper.objects.filter(is_removed=False, paper__isnull=False).values("paper")

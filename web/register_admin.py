@@ -69,7 +69,7 @@ class RegisterAdminMixin(admin.ModelAdmin):  # type: ignore[type-arg]
         links = {paper.pk: self.get_print_link(paper) for paper in printable}
         pairs: set[tuple[int, int]] = set()
         for path in self.paper_paths:
-            pairs.update(listed.filter(Q((f"{path}__in", list(links)))).values_list("pk", path))
+            pairs |= set(listed.filter(Q((f"{path}__in", list(links)))).values_list("pk", path))
         by_row = defaultdict(list)
         for row_pk, paper_pk in sorted(pairs):
             by_row[row_pk].append(links[paper_pk])

@@ -39,7 +39,7 @@ def destroy(item: DisposalItem, *, on: date, actor: Actor) -> None:
 def _discard_files(item: DisposalItem, actor: Actor) -> None:
     named: set[int] = set()
     for holding in kinds.get(item.kind).holdings:
-        named.update(_trail(holding).filter(**{holding.path: item.document}).values_list(holding.file, flat=True))
+        named |= set(_trail(holding).filter(**{holding.path: item.document}).values_list(holding.file, flat=True))
     if not named:
         return
     living = StoredFile.objects.filter(discarded_at=None)

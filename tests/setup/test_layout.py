@@ -13,7 +13,7 @@ APPS = ("records", "disclosures", "councils", "incidents")
 DJANGOS = {"models", "migrations", "management", "templatetags"}
 AT_THE_ROOT = {
     *("__init__", "apps", "admin", "urls", "tasks", "masters", "misfits", "search", "shares"),
-    *("keeping", "disposing", "upgrading", "strike_outs", "modules"),
+    *("keeping", "disposing", "upgrading", "strike_outs", "modules", "agenda_matters"),
     *("states", "kinds", "ditto", "occurrence"),  # the models import them
 }
 

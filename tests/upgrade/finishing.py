@@ -39,6 +39,8 @@ ENDS = {
     "move_awaiting_office": ("registry.PlanChange", OFFICE, {"registered"}),
     "call_off_awaiting_head": ("registry.PlanChange", (DEPARTMENT[1], OFFICE[0]), {"registered"}),
     "notified_before_execution": ("disclosures.DisclosureRequest", OFFICE, {"closed"}),
+    "issued_and_unsent": ("disclosures.DisclosureRequest", OFFICE, {"closed"}),
+    "visited_before_its_cause": ("incidents.Incident", OFFICE, {"closed"}),
 }
 DAYS_AHEAD = 90
 OUTSIDE = Path(__file__).parents[1] / "files" / "outside"
@@ -116,6 +118,38 @@ def imported_user(rows):
     return [rows.get().status, user.check_password("mihon-hajime-9")]
 
 
+def postage(rows):
+    from disclosures.letters.defaults import notified_postage
+
+    return notified_postage(rows.get().outcomes.get())
+
+
+def minutes(rows):
+    """Reads the status, and whether the drafted lines are there."""
+    draft = rows.get()
+    return [draft.status, draft.utterances.filter(is_removed=False).exists()]
+
+
+def comments(rows):
+    proposal = rows.get()
+    return [proposal.status, *proposal.comments.values_list("field", "text")]
+
+
+def gate_decision(rows):
+    """Reads whether the upload has findings, and the decision on it."""
+    from files.gate.queries import known_inspection
+
+    inspection = known_inspection(rows.get().file)
+    return [inspection.has_findings, inspection.clearance]
+
+
+def public_workbook(rows):
+    """Reads whether a visitor downloads the bytes that were stored."""
+    sheet = rows.get().sheets.get()
+    response = Client().get(reverse("public_assessment_file", args=[sheet.pk, "xlsx"]))
+    return sha256(response.getvalue()).hexdigest() == sheet.file.digest
+
+
 BOTH_CHANGES = [True, "先に変わる目的（見本）", "収納管理課長（見本）"]
 # What waits for a day or for somebody outside. By the case's name: its model, what is read of it, and the answer.
 WAITING = {
@@ -138,6 +172,15 @@ WAITING = {
     "distributed_packet": ("councils.Distribution", packet_files, [True, True, True]),
     "published_assessment": ("assessments.Assessment", public_sheet, ["done", True]),
     "import_with_passwords": ("exchange.ImportRun", imported_user, ["applied", False]),
+    "notice_with_postage": ("disclosures.DisclosureRequest", postage, 180),
+    "drafted_minutes": ("councils.Minutes", minutes, ["draft", True]),
+    "returned_with_comment": (
+        "records.Proposal",
+        comments,
+        ["draft", ("purpose", "何を還付するのかを書いてください。（見本）")],
+    ),
+    "held_upload": ("councils.MeetingPaper", gate_decision, [True, ""]),
+    "published_workbook": ("assessments.Assessment", public_workbook, True),
 }
 # What is typed, by a pattern of the field's label; an integer is a day, counted from today.
 TYPED = {
@@ -227,7 +270,7 @@ def page_of(row, user):
         return reverse("approve_plan_change" if row.status == "awaiting_head" else "accept_plan_change", args=[row.pk])
     if hasattr(row, "get_absolute_url"):
         return row.get_absolute_url()
-    if row._meta.label == "councils.Distribution":
+    if row._meta.label in ("councils.Distribution", "councils.MeetingPaper"):
         return reverse("meeting_papers", args=[row.meeting_id])
     if row._meta.label == "exchange.ImportRun":
         return reverse("view_import", args=[row.pk])

@@ -1,39 +1,45 @@
 """Half-done work for a release's backup, made through its services; `finishing.py` takes it to its end."""
 
 import json
+import re
 import uuid
-from datetime import timedelta
-from io import StringIO
+from datetime import time, timedelta
+from io import BytesIO
 
-from django.core.management import call_command
 from django.db import transaction
 from django.utils import timezone
-from weasyprint import HTML
+from openpyxl import Workbook
 
 from assessments.services.public_entries import show_assessment
 from assessments.services.sheets import attach_assessment_sheet
 from councils.agenda.services.agenda import add_block, add_item
+from councils.meetings.services.attendance import record_all_present
+from councils.meetings.services.meetings import close_meeting, open_meeting
+from councils.meetings.services.outcomes import settle_items
+from councils.minutes.services.minutes import begin_minutes
 from councils.models import BlockKind, Term
-from councils.papers.packet import print_packet
-from councils.papers.services import add_paper, distribute
+from councils.papers.services import add_paper
 from disclosures.appeals.services.course import consult_appeal, file_appeal, report_appeal, rule_appeal
 from disclosures.decisions.services.deciding import notify_outcome, remove_outcome
 from disclosures.decisions.services.documents import Found
 from disclosures.letters.services import draft_first_notice, issue_letter
+from disclosures.letters.waiting import EXECUTION
 from disclosures.models import LetterKind, OutcomeKind, Ruling
 from dispatches.models import Way
 from dispatches.services.approvals import approve_dispatch, return_dispatch, submit_paper
 from dispatches.services.issues import Particulars
-from exchange.models import ImportRun
 from files.forms import Upload
+from files.gate.services import WORKER_SECONDS, inspect_file
 from history.writing import SYSTEM
 from incidents.cases.services.measures import edit_measures
 from incidents.cases.services.reporting import close_incident
+from incidents.duties.services.tellings import edit_tellings
 from incidents.models import Publication
 from incidents.publication.services.publishing import decide_publication, publish_incident
 from incidents.statements.services import draft_statement
 from organization.models import User
 from organization.paper_approvals import PaperApproval
+from printing.prose.filling import TO_FILL
 from records.contracts.services.partners import create_partner
 from records.contracts.services.successions import succeed_partner
 from records.contracts.services.supervision import add_supervision
@@ -42,9 +48,11 @@ from records.interview.services import answer_questions, start_interview
 from records.planning.procedures import Plan
 from records.proposals.services.drafting import add_records, create_proposal, edit_record
 from records.proposals.services.settling import accept_proposal
-from records.proposals.services.steps import approve_proposal, request_approval, submit_proposal
+from records.proposals.services.steps import approve_proposal, request_approval, return_proposal, submit_proposal
 from records.register.services.amending import revise_record
 from records.register.services.record_ends import end_record
+from records.review.commenting import places_of
+from records.review.services.comments import comment_on_proposal
 from records.sheets.kinds import LINKAGE, OUTSOURCING
 from records.states import Route
 from registry.copies import queries as copies
@@ -64,7 +72,7 @@ from tests.councils.factories import meeting_of
 from tests.disclosures import letters, steps
 from tests.disclosures.factories import received
 from tests.file_register.factories import changed_file, registered_file
-from tests.incidents.factories import answered, known, sent
+from tests.incidents.factories import answered, edited, known, sent
 from tests.organization.one_officer import choose_one_officer
 from tests.records import factories as records
 from tests.records.factories import LINKAGE_VALUES
@@ -86,13 +94,19 @@ def department():
     return user("shuno-tanto").assignments_today[0].department
 
 
-def awaiting_approval(number="見本第101号"):
-    clerk, case = user("kokai-tanto"), received(TODAY, values={"wished_method": "copy"})
+def awaiting_approval(number="見本第101号", wished_method="copy", postage=None):
+    clerk, case = user("kokai-tanto"), received(TODAY, values={"wished_method": wished_method})
     (referral,) = steps.asked(case, department(), on=TODAY, due_on=TODAY)
     steps.answered(referral, on=TODAY)
     case.refresh_from_db()
     outcome = steps.decided(case, decided_on=TODAY, on=TODAY, actor=clerk)
-    letter = letters.edited(draft_first_notice(outcome, on=TODAY, actor=clerk), number=number)
+    letter = draft_first_notice(outcome, on=TODAY, actor=clerk)
+    texts = {}
+    if postage:
+        offer = letters.text(letter, EXECUTION)
+        offer = re.sub(f"(送付に要する費用\\s*)({TO_FILL}|\\d+)", f"\\g<1>{postage}", offer)
+        texts[EXECUTION] = offer.replace(TO_FILL, "見本")
+    letter = letters.edited(letter, number=number, **texts)
     return case, outcome, submit_paper(letter.PAPER_KIND, letter, on=TODAY, actor=clerk)
 
 
@@ -381,29 +395,12 @@ def notified_before_execution():
     return case
 
 
-def distributed_packet():
-    """資料1 has a name under a black box, and 資料2 conceals nothing."""
+def assessment_with(upload, name):
+    """The upload is its 評価書, and is on the public pages."""
     officer = user("kokai-tanto")
-    meeting = meeting_of(Term.objects.latest("pk"), TODAY + timedelta(days=45), place="見本会議室")
-    block = add_block(meeting, kind=BlockKind.REPORT, actor=officer)
-    item = add_item(block, title="収納課からの報告（見本）", presenter="収納課", actor=officer)
-    uploads = [
-        ("事故の報告（見本）", "black-box-annotation.pdf", (OUTSIDE / "black-box-annotation.pdf").read_bytes()),
-        ("研修の報告（見本）", "clean.pdf", HTML(string="<p lang=ja>研修を2回実施しました。（見本）").write_pdf()),
-    ]
-    for title, name, content in uploads:
-        add_paper(item, title=title, content=content, file_name=name, is_ready=True, actor=officer)
-    return distribute(meeting, print_packet(meeting, TODAY, allow_missing=False), actor=officer)
-
-
-def published_assessment():
-    """Its 評価書 has a hidden sheet, and is on the public pages."""
-    officer = user("kokai-tanto")
-    work = assessments.work(department(), name="還付金の支払に関する事務（見本）")
+    work = assessments.work(department(), name=name)
     work = assessments.counted(work, 5_000, 10, on=ago(45))
     assessment = assessments.started(work, judged_on=ago(40), on=TODAY)
-    path = OUTSIDE / "assessment-hidden-sheet.xlsx"
-    upload = Upload(path.name, path.read_bytes())
     attach_assessment_sheet(
         assessment, level=assessment.level, dated_on=ago(30), note="", file=upload, on=TODAY, actor=officer
     )
@@ -411,9 +408,85 @@ def published_assessment():
     return show_assessment(assessment, is_shown=True, actor=officer)
 
 
-def import_with_passwords():
-    call_command("import_register", "users", OUTSIDE / "users-with-passwords.csv", stdout=StringIO())
-    return ImportRun.objects.latest("pk")
+def approved_notice(number, wished_method="copy", postage=None):
+    case, _, dispatch = awaiting_approval(number, wished_method, postage)
+    approve_dispatch(dispatch, on=TODAY, actor=user("kokai-kacho"))
+    return case.letters.get()
+
+
+def issued_and_unsent():
+    letter = approved_notice("見本第107号")
+    unsent = Particulars(sends_later=True)
+    issue_letter(letter, lock=letter.lock, on=TODAY, particulars=unsent, actor=user("kokai-tanto"))
+    return letter.case
+
+
+def notice_with_postage():
+    """The amount stands only in the letter's sentence."""
+    letter = approved_notice("見本第108号", "sending", postage=180)
+    posted = Particulars(sent_on=TODAY, way=Way.LETTER)
+    issue_letter(letter, lock=letter.lock, on=TODAY, particulars=posted, actor=user("kokai-tanto"))
+    return letter.case
+
+
+def drafted_minutes():
+    officer = user("kokai-tanto")
+    meeting = meeting_of(Term.objects.latest("pk"), TODAY, place="見本会議室", starts_at=time(0, 0))
+    block = add_block(meeting, kind=BlockKind.REPORT, actor=officer)
+    item = add_item(block, title="研修の実施について（見本）", presenter="収納課", actor=officer)
+    open_meeting(meeting, actor=officer)
+    record_all_present(meeting, actor=officer)
+    settle_items(meeting, [item], result="reported", method="none", actor=officer)
+    close_meeting(meeting, starts_at=time(0, 0), ends_at=time(1, 0), actor=officer)
+    return begin_minutes(meeting, actor=officer)
+
+
+def visited_before_its_cause():
+    """The cause was entered after the visit, for which 0.7.0 asks for a 再通知."""
+    case = incident("負担割合証の誤封入（見本）", "1名分")
+    visit = {"audience": "persons", "told_on": str(TODAY), "means": "visit", "persons": 1, "reach": "owed"}
+    edit_tellings(case, values=visit, on=TODAY, actor=user("shuno-tanto"))
+    case.refresh_from_db()
+    return edited(case, "1名分", cause="封入時の照合が不十分であったため（見本）", actor=user("kokai-tanto"))
+
+
+def returned_with_comment():
+    officer = user("kokai-tanto")
+    proposal = create_proposal(
+        title="還付の電算結合（見本）", department=department(), token=uuid.uuid4(), actor=SYSTEM
+    )
+    (record,) = add_records(proposal, kind=LINKAGE, activities=[], token=uuid.uuid4(), actor=SYSTEM)
+    records.edited(record, **LINKAGE_VALUES | {"linked_on": SOON, "partner_name": "見本農業協同組合"})
+    proposal = request_approval(proposal, actor=user("shuno-tanto"))
+    proposal = approve_proposal(proposal, actor=user("shuno-kacho"), on=TODAY)
+    record = records.the_record(proposal)
+    places = [place for place in places_of(record) if place.name == "purpose"]
+    texts = {"purpose": "何を還付するのかを書いてください。（見本）"}
+    comment_on_proposal(proposal, part=record, places=places, texts=texts, actor=officer)
+    return return_proposal(proposal, reason="コメントを確認してください。（見本）", actor=officer)
+
+
+def held_upload():
+    """A paper of a coming meeting has a hidden layer, and nobody has decided how it goes out."""
+    officer = user("kokai-tanto")
+    meeting = meeting_of(Term.objects.latest("pk"), TODAY + timedelta(days=75), place="見本会議室")
+    block = add_block(meeting, kind=BlockKind.REPORT, actor=officer)
+    item = add_item(block, title="点検の結果について（見本）", presenter="収納課", actor=officer)
+    path = OUTSIDE / "hidden-layer.pdf"
+    paper = add_paper(
+        item, title="点検の結果（見本）", content=path.read_bytes(), file_name=path.name, is_ready=True, actor=officer
+    )
+    inspect_file(paper.file, seconds=WORKER_SECONDS)
+    return paper
+
+
+def published_workbook():
+    """Its 評価書 passed the gate without a finding."""
+    book = Workbook()
+    book.active.append(["評価書名", "納付の証明に関する事務（見本）"])
+    content = BytesIO()
+    book.save(content)
+    return assessment_with(Upload("plain.xlsx", content.getvalue()), "納付の証明に関する事務（見本）")
 
 
 CASES = {
@@ -442,9 +515,13 @@ CASES = {
     "merged_contract": merged_contract,
     "merged_activity": merged_activity,
     "notified_before_execution": notified_before_execution,
-    "distributed_packet": distributed_packet,
-    "published_assessment": published_assessment,
-    "import_with_passwords": import_with_passwords,
+    "issued_and_unsent": issued_and_unsent,
+    "notice_with_postage": notice_with_postage,
+    "drafted_minutes": drafted_minutes,
+    "visited_before_its_cause": visited_before_its_cause,
+    "returned_with_comment": returned_with_comment,
+    "held_upload": held_upload,
+    "published_workbook": published_workbook,
 }
 
 

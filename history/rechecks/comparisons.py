@@ -61,11 +61,15 @@ class Recheck:
         if result is None or "sequence" not in result.tables:
             return _EVERY_ROW
         tables = result.tables["names"]
-        unlinked = connection.unlinked  # type: ignore[attr-defined]  # this transaction's writes have no links yet
-        if any(table not in histories or histories[table] in unlinked for table in tables):
+        if any(table not in histories for table in tables):
             return _EVERY_ROW
+        first_entries = _first_entries_after(tables, result.tables["sequence"])
+        unlinked = connection.unlinked  # type: ignore[attr-defined]  # this transaction's writes have no links yet
+        for table in tables:
+            if entries := unlinked.get(histories[table]):
+                first_entries[table] = min(*entries, first_entries.get(table, max(entries)))
         doubtful = Q(pk__in=result.findings)
-        for table, first_entry in _first_entries_after(tables, result.tables["sequence"]).items():
+        for table, first_entry in first_entries.items():
             history = histories[table]
             reach = self.reaches.get(history.instance_type)
             if reach is None:

@@ -2,6 +2,7 @@
 
 from datetime import timedelta
 from functools import partial
+from uuid import uuid4
 
 import pytest
 from django.urls import reverse
@@ -11,7 +12,7 @@ from bench.timing import statements
 from bench.visitors import Visitor
 from bench.years import ageing, cases, measurements, pages
 from common import fiscal_year
-from disclosures.models import DisclosureRequest, OutcomeKind
+from disclosures.models import DisclosureRequest, OutcomeKind, RequesterKind
 from dispatches.models import Dispatch, Status
 from history.memo import Memo
 from history.rechecks import comparisons
@@ -146,12 +147,32 @@ def test_a_change_to_a_closed_year_gives_the_same_tasks_as_comparing_everything(
             assert found_tasks() == at_once
 
 
+def receive_through_the_page():
+    receipt = {
+        "token": uuid4(),
+        "received_on": timezone.localdate(),
+        "intake": "post",
+        "kind": "disclosure",
+        "requester_kind": RequesterKind.objects.get(name="本人").pk,
+        "name": "見本　花子",
+        "address": "見本市見本町99番99号",
+        "is_resident": "yes",
+        "subject": cases.TEXT,
+        "department": Department.objects.get(name="収納課").pk,
+    }
+    Visitor(User.objects.get(username=pages.OFFICE)).post(reverse("receive_request"), receipt, status=303)
+
+
 def test_every_year_is_compared_after_a_rare_write_or_a_missed_night_until_the_worker_comes(originals):
     def doubtful_years():
         return AnnualReport.objects.exclude(issued_on=None).filter(ISSUED_REPORTS.doubtful()).count()
 
     age(originals, 1)
     write(OutsourcingVersion.objects.filter(subject=cases.TEXT).get(), purpose="目的の訂正")
+    assert doubtful_years() == 0
+    receive_through_the_page()
+    assert doubtful_years() == 0  # its transaction has not ended
+    end_transaction()
     assert doubtful_years() == 0
     write(Incident.objects.latest("pk").kind)
     assert doubtful_years() == 1

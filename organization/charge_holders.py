@@ -2,6 +2,7 @@
 
 from collections.abc import Iterable
 from datetime import date
+from functools import lru_cache
 
 from django.db.models import Exists, Model, OuterRef, Q, QuerySet
 
@@ -28,18 +29,20 @@ def roles_for(row: Model) -> tuple[Role, ...]:
 
 def staffed(roles: Iterable[str], day: date) -> QuerySet:
     """A subquery: the departments in which an active account has one of `roles`, and those whose work they do."""
-    return Department.objects.filter(_has_account(roles, day)).values("pk")
+    return Department.objects.filter(_has_account(frozenset(roles), day)).values("pk")
 
 
 def unstaffed(roles: Iterable[str], day: date) -> QuerySet:
     """A subquery: all others."""
-    return Department.objects.filter(~_has_account(roles, day)).values("pk")
+    return Department.objects.filter(~_has_account(frozenset(roles), day)).values("pk")
 
 
-def _has_account(roles: Iterable[str], day: date) -> Exists:
+@lru_cache(maxsize=32)  # its joins take longer to build than to run
+def _has_account(roles: frozenset[str], day: date) -> Exists:
     """By joins: SQLite refuses subqueries that are nested a few levels deeper."""
     reaches, path = Q(department=OuterRef("pk")), "department"
     for _ in range(_SUCCESSIONS):
         reaches |= Q((f"{path}__predecessions__before", OuterRef("pk")), (f"{path}__predecessions__on__lte", day))
         path += "__predecessions__before"
-    return Exists(Assignment.objects.as_of(day).filter(reaches, role__in=list(roles), user__is_active=True).order_by())
+    active = Assignment.objects.as_of(day).filter(reaches, role__in=sorted(roles), user__is_active=True)
+    return Exists(active.order_by())

@@ -22,6 +22,7 @@ from organization.charge_holders import SECTION_STAFF, staffed, unstaffed
 from organization.models.departments import Department
 from organization.models.users import Assignment, Role, User
 from organization.permissions import ANY, RULES, Grant, Rule, Scope
+from organization.row_conditions import holds
 
 __all__ = [
     "ANY",
@@ -84,10 +85,14 @@ def is_granted(actor: Actor, action: str) -> bool:
 
 def permitted(rows: Rows, actor: Actor, action: str) -> Rows:
     """The rows of `rows` on which `actor` may do `action` today: the union over their charges, each by itself."""
+    return rows.filter(_permission(actor, action, rows.model))
+
+
+def _permission(actor: Actor, action: str, model: type[Model]) -> Q:
     if isinstance(actor, SystemActor):
         grant = RULES[action].grants.get(Role.SYSTEM)
-        return rows.filter(_condition(grant, actor, set(), rows.model)) if grant else rows.none()
-    return rows.filter(_union(actor, action, charges(actor, action), rows.model))
+        return _condition(grant, actor, set(), model) if grant else Q(pk__in=[])
+    return _union(actor, action, charges(actor, action), model)
 
 
 def unattended(model: type[Model], actions: Iterable[str]) -> Q:
@@ -152,19 +157,32 @@ def only_stands_in(actor: Actor, action: str) -> bool:
 
 
 def allowed(actor: Actor, actions: Iterable[str], row: Model) -> set[str]:
-    """Those of `actions` that `actor` may do on `row` as it stands: one statement for all."""
-    # Most of a page's actions are granted alike, and a subquery takes longer to build than to run.
-    alike: dict[Hashable, list[str]] = {}
+    """For buttons: those of `actions` that `actor` may do on `row` as it was loaded. `require` still decides.
+
+    The database is asked only where a grant depends on other rows.
+    """
+    if row._state.adding:
+        return set()
+    alike: dict[Hashable, list[str]] = {}  # most of a page's actions are granted alike
     for action in actions:
         if may(actor, action):
             alike.setdefault(_grants(actor, action), []).append(action)
-    if not alike:
-        return set()
-    rows = type(row)._default_manager
-    same_row = rows.filter(pk=OuterRef("pk"))
-    asked = {first: Exists(permitted(same_row, actor, first)) for first, *_ in alike.values()}
-    found = rows.filter(pk=row.pk).values(**asked).first() or {}
-    return {action for same in alike.values() if found.get(same[0]) for action in same}
+    return {action for same in alike.values() if _allows(actor, same[0], row) for action in same}
+
+
+def _allows(actor: Actor, action: str, row: Model) -> bool:
+    roles = [Role.SYSTEM] if isinstance(actor, SystemActor) else [charge.role for charge in charges(actor, action)]
+    if not any(_may_fit_state(RULES[action].grants[role], row) for role in roles):
+        return False  # a scope can be costly to build
+    condition = _permission(actor, action, type(row))
+    is_allowed = holds(condition, row)
+    if is_allowed is None:
+        return type(row)._default_manager.filter(condition, pk=row.pk).exists()
+    return is_allowed
+
+
+def _may_fit_state(grant: Grant, row: Model) -> bool:
+    return grant.besides is not None or holds(_states(grant, type(row)), row) is not False
 
 
 def _grants(actor: Actor, action: str) -> Hashable:
@@ -232,9 +250,13 @@ def _union(actor: Actor, action: str, able: list[Assignment], model: type[Model]
     return condition
 
 
-def _condition(grant: Grant, actor: Actor, departments: Iterable[int], model: type[Model]) -> Q:
+def _states(grant: Grant, model: type[Model]) -> Q:
     path = getattr(model, "STATUS_PATH", "status")  # of what belongs to a file, the file's state
-    states = Q() if grant.states is ANY else Q(**{f"{path}__in": grant.states})
+    return Q() if grant.states is ANY else Q(**{f"{path}__in": grant.states})
+
+
+def _condition(grant: Grant, actor: Actor, departments: Iterable[int], model: type[Model]) -> Q:
+    states = _states(grant, model)
     if grant.scope in _DESKS:
         return model.of_desk(_DESKS[grant.scope]) & states
     if grant.scope is Scope.UNSTAFFED:

@@ -89,7 +89,7 @@ def _permitted_url(context: Context, action: str, arguments: Sequence[Any]) -> s
     if row is None:
         allowed = rules.may(context["user"], action)
     else:
-        allowed = action in context["may"] if "may" in context else rules.may_on(context["user"], action, row)
+        allowed = action in (context["may"] if "may" in context else rules.allowed(context["user"], [action], row))
     return _url(action, arguments) if allowed else ""
 
 

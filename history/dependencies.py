@@ -5,7 +5,7 @@ from collections import defaultdict
 from functools import lru_cache
 from typing import NamedTuple
 
-from django.db.models import Q, QuerySet
+from django.db import connection
 
 from history import chain
 
@@ -70,11 +70,17 @@ def by_trail(read: set[tuple[str, str]]) -> dict[str, set[str] | None]:
 def changed_by(link: Position) -> frozenset[str] | None:
     """The columns in which its row differs from before; None where the row is new or deleted."""
     history = chain.tables()[link.table]
-    fields, key = history.tracked_fields, history.instance_type._meta.pk.attname
-    rows: QuerySet = QuerySet(history)
-    same = rows.filter(Q((key, rows.filter(pk=link.row).values(key)[:1])), pk__lte=link.row).order_by("-pk")
-    found = list(same.values_list("history_type", *(field.attname for field in fields))[:2])
-    if [kind for kind, *_ in found] not in (["~", "~"], ["~", "+"]):
+    table = history._meta.db_table
+    key = history.instance_type._meta.pk.column
+    # Compiling the names of a wide table's columns takes ten times as long as this query.
+    sql = f"""
+        SELECT * FROM "{table}" WHERE "{key}" = (SELECT "{key}" FROM "{table}" WHERE history_id = %s)
+        AND history_id <= %s ORDER BY history_id DESC LIMIT 2"""  # noqa: S608  the names are the model's
+    with connection.cursor() as cursor:
+        cursor.execute(sql, [link.row, link.row])
+        names = [column[0] for column in cursor.description]
+        found = [dict(zip(names, values, strict=True)) for values in cursor.fetchall()]
+    if [entry["history_type"] for entry in found] not in (["~", "~"], ["~", "+"]):
         return None
-    (_, *after), (_, *before) = found
-    return frozenset(field.column for field, new, old in zip(fields, after, before, strict=True) if new != old)
+    after, before = found
+    return frozenset(field.column for field in history.tracked_fields if after[field.column] != before[field.column])

@@ -6,7 +6,7 @@ is never stale, on any host, and nobody has to invalidate it.
 
 from collections.abc import Callable, Collection, Hashable
 from contextvars import ContextVar
-from functools import lru_cache
+from functools import cache, lru_cache
 from typing import Any, Generic, NamedTuple, TypeVar
 from weakref import WeakSet
 
@@ -176,6 +176,10 @@ def _computed(compute: Callable[[], Any], last: Position | None, ignoring: set[s
 
 
 def _kept(result: Any, read: set[tuple[str, str]], last: Position | None, ignoring: set[str]) -> _Kept:
-    tracked = {one._meta.db_table for model in chain.tables().values() for one in (model, model.instance_type)}
-    position = last if {table for table, _ in read} - CONSTANT_TABLES - ignoring <= tracked else None
+    position = last if {table for table, _ in read} - CONSTANT_TABLES - ignoring <= _tracked_tables() else None
     return _Kept(position, by_trail(read), result, read)
+
+
+@cache
+def _tracked_tables() -> set[str]:
+    return {one._meta.db_table for model in chain.tables().values() for one in (model, model.instance_type)}

@@ -260,6 +260,10 @@ class Endings(TaskSource):
     def is_on(self) -> bool:
         return modules.is_on(self.kind.code)
 
+    def probe_settings(self) -> int:
+        # Not `_within`: the memo of the tasks must see that one read the setting.
+        return self.shared("days of the probe", lambda: max(reminder_days(self.day)))
+
     def probe(self) -> QuerySet:
         last = self.day + timedelta(days=self._within() + 1)
         return self.kind.model.objects.filter(valid_to__gt=self.day, valid_to__lte=last)

@@ -4,7 +4,7 @@ from collections import defaultdict
 from collections.abc import Callable, Hashable, Iterable
 from dataclasses import dataclass, replace
 from datetime import date
-from functools import cache, partial
+from functools import cache, lru_cache, partial
 from operator import methodcaller
 from typing import Any, TypeVar
 
@@ -28,7 +28,6 @@ IGNORED_TABLES = [CaseKey._meta.db_table, RecheckResult._meta.db_table]
 _MEMOS: dict[str, Memo[Any]] = defaultdict(lambda: Memo(ignoring=IGNORED_TABLES, room=USERS_A_DAY))
 _TOTALS: Memo[dict[Hashable, int]] = Memo(room=USERS_A_DAY)
 _ANSWERS = Probes(room=USERS_A_DAY)
-_PROBES: Memo[dict[Hashable, QuerySet]] = Memo()  # putting them together takes as long as asking them
 
 
 @dataclass(frozen=True)
@@ -120,20 +119,23 @@ def open_by_module(sources: Iterable[TaskSource]) -> dict[str, list[TaskSource]]
     sources = list(sources)
     if not sources:
         return {}
-    day = sources[0].day
-    trail: dict[int, Any] = sources[0].shared("trail", dict)
-    probes = _PROBES.get((day, municipality.last_read()), partial(_probes, day), trail)
-    found = _ANSWERS.with_rows([probes[source.key] for source in sources if source.key in probes], trail)
+    probes = {source: _probe_of(source) for source in sources if source.has_rows and source.is_on()}
+    found = _ANSWERS.with_rows(list(probes.values()), sources[0].shared("trail", dict))
     by_module: dict[str, list[TaskSource]] = defaultdict(list)
     for source in sources:
-        if source.key not in probes or probes[source.key] in found:
+        if source not in probes or probes[source] in found:
             by_module[source.kept_with or type(source).__module__].append(source)
     return by_module
 
 
-def _probes(day: date) -> dict[Hashable, QuerySet]:
-    """By the key of their source."""
-    return {source.key: source.probe() for source in sources_for(User(), day) if source.has_rows and source.is_on()}
+def _probe_of(source: TaskSource) -> QuerySet:
+    settings = (municipality.last_read(), source.probe_settings())
+    return _probe(type(source), tuple(source.options.items()), source.day, settings)
+
+
+@lru_cache(maxsize=512)  # building a probe takes longer than asking it
+def _probe(kind: type[TaskSource], options: tuple[tuple[str, object], ...], day: date, settings: Hashable) -> QuerySet:
+    return kind(User(), day, {}, **dict(options)).probe()
 
 
 def find_own(sources: list[TaskSource], *, ahead: bool = False, key: Hashable = None) -> list[Found]:

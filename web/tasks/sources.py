@@ -162,6 +162,10 @@ class TaskSource:
         """Rows without which nothing waits for anybody. Where `rows` is costly, simpler ones will do."""
         return self.rows()
 
+    def probe_settings(self) -> Hashable:
+        """Return the stored values that `probe` reads. Its queryset is kept for the day, unless they change."""
+        return None
+
     def read(self, rows: QuerySet) -> Any:
         """`rows` in their order, with all that `task` and `dates` show."""
         by_day = [F(self.due).asc(nulls_last=True)] if self.due else []

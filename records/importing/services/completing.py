@@ -2,7 +2,7 @@
 
 from collections.abc import Collection, Mapping
 from datetime import date
-from functools import reduce
+from functools import lru_cache, reduce
 from operator import or_
 from typing import Any
 
@@ -67,8 +67,13 @@ def _is_blank(record: RecordVersion, name: str) -> bool:
 
 def incomplete_proposals(actor: Actor, today: date) -> QuerySet:
     """The proposals whose migrated record is not over, lacks a required field, and is for `actor` to complete."""
+    return rules.permitted(_incomplete_proposals(today), actor, ACTION)
+
+
+@lru_cache(maxsize=2)  # every clerk's home asks, and building it takes longer than the answer
+def _incomplete_proposals(today: date) -> QuerySet:
     lacking = (Exists(_incomplete(kind, today).filter(proposal=OuterRef("pk"))) for kind in KINDS.values())
-    return rules.permitted(Proposal.objects.filter(reduce(or_, lacking), status=Status.MIGRATED), actor, ACTION)
+    return Proposal.objects.filter(reduce(or_, lacking), status=Status.MIGRATED)
 
 
 def _incomplete(kind: RecordKind, today: date) -> QuerySet:

@@ -1,10 +1,12 @@
 """For the tables of papers that are drafted, then issued or dropped: their states, and how far each has come since."""
 
 from datetime import date
+from functools import cache
 from typing import Any, ClassVar, Self
 
 from django.db import models
 from django.db.models import Case, F, OuterRef, Q, Subquery, Value, When
+from django.db.models.expressions import BaseExpression
 from django.db.models.functions import Coalesce
 
 from dispatches.models import HAS_LAPSED, IS_UNDELIVERED, LAPSED, UNDELIVERED, Dispatch, Status
@@ -16,6 +18,17 @@ _STAGE = Case(
     When(IS_UNDELIVERED, then=Value(UNDELIVERED)),
     default=F("status"),
 )
+
+
+@cache
+def _dispatch_columns(kind: str) -> dict[str, BaseExpression]:
+    own = Dispatch.objects.filter(kind=kind, row=OuterRef("pk"))
+    return {
+        "dispatch_pk": Subquery(own.values("pk")[:1]),
+        "dispatch_stage": Subquery(own.values(stage=_STAGE)[:1]),
+        "sending_day": Coalesce(Subquery(own.values("sent_on")[:1]), "issued_on"),
+        "dispatch_is_unsent": models.Exists(own.filter(sent_on=None)),
+    }
 
 
 class PaperStatus(models.TextChoices):
@@ -58,13 +71,8 @@ class PaperQuerySet(TrackedQuerySet):
 
     def with_dispatch(self) -> Self:
         """So that `Dispatched` needs no query; `sending_day` is for filters and ordering among the sent ones."""
-        own = self._dispatches().filter(row=OuterRef("pk"))
-        return self.annotate(
-            dispatch_pk=Subquery(own.values("pk")[:1]),
-            dispatch_stage=Subquery(own.values(stage=_STAGE)[:1]),
-            sending_day=Coalesce(Subquery(own.values("sent_on")[:1]), "issued_on"),
-            dispatch_is_unsent=models.Exists(own.filter(sent_on=None)),
-        )
+        model: Any = self.model
+        return self.annotate(**_dispatch_columns(model.PAPER_KIND))
 
     def as_of(self, day: date, *, with_cancelled: bool = False) -> Self:
         """基準日: what had been sent by `day`, in that order."""

@@ -6,6 +6,7 @@ for each request.
 
 from collections.abc import Callable, Hashable, Sequence
 from copy import copy
+from functools import cache
 from typing import Any, TypeVar, cast
 
 from django.db.models import Exists, Model, OuterRef, Prefetch, QuerySet, prefetch_related_objects
@@ -69,7 +70,12 @@ def prefetch_decided(cases: Sequence[DisclosureRequest]) -> None:
 
 def for_page(cases: QuerySet[DisclosureRequest]) -> QuerySet[DisclosureRequest]:
     """Each knows which of its relations have rows, for `prefetch_page`."""
-    return cases.annotate(**{f"has_{name}": Exists(_all(name).filter(case=OuterRef("pk"))) for name in _OF_THE_PAGE})
+    return cases.annotate(**_relation_flags())
+
+
+@cache
+def _relation_flags() -> dict[str, Exists]:
+    return {f"has_{name}": Exists(_all(name).filter(case=OuterRef("pk"))) for name in _OF_THE_PAGE}
 
 
 def prefetch_page(case: DisclosureRequest) -> None:

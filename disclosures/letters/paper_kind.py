@@ -143,6 +143,8 @@ class Letters(PaperKind):
         return services.draft_correction(row, sentence, on, actor)
 
     def marks(self, keys: Collection[int]) -> dict[int, str]:
+        if not keys:
+            return {}
         sent = Dispatch.objects.filter(kind=self.code, sent_on__isnull=False).values("row")
         won = Appeal.objects.standing().filter(ruling__in=(Ruling.UPHELD, Ruling.PARTLY_UPHELD))
         won = won.filter(Q(organ=None) | Q(organ=OuterRef("organ")))  # each 実施機関 hears the appeal against itself

@@ -107,7 +107,8 @@ def answer_questions(
     """One page. Opened from 回答の確認 (`checking`) it has the sheet's shared questions too, and leads back there."""
     data = request.POST if request.method == "POST" else None
     try:
-        record = rules.find(kind.model.objects.select_related("proposal"), request.user, "answer_questions", pk=pk)
+        rows = kind.model.objects.select_related("proposal").only("proposal")  # `records` reads the sheet itself
+        record = rules.find(rows, request.user, "answer_questions", pk=pk)
     except rules.NotPermitted as refusal:
         if data is None:
             raise

@@ -78,10 +78,10 @@ def _on_sqlite(item: pytest.Item) -> str | None:
     marked_tier = next((mark.name for mark in item.iter_markers() if mark.name in TIERS), None)
     if marked_tier == SWEEP and "e2e" in marks:
         return None
+    if "main_flow" in marks:  # CI takes it by keyboard on PostgreSQL
+        return SWEEP
     if marked_tier:
         return marked_tier
-    if "main_flow" in marks:
-        return None
     return SLOW if _is_slow(item) else QUICK
 
 

@@ -10,7 +10,7 @@ ADDED = 3  # page loads that an approval may add for a paper
 WITH_APPROVAL = pytest.mark.parametrize(
     "is_asked",
     [
-        pytest.param(False, marks=[pytest.mark.main_flow, pytest.mark.quick]),
+        pytest.param(False, marks=pytest.mark.main_flow),
         pytest.param(True, marks=pytest.mark.sweep),
     ],
 )

@@ -39,7 +39,6 @@ def first_letter(ward, department):
 
 
 @pytest.mark.main_flow
-@pytest.mark.quick
 def test_an_ordinary_disclosure_takes_twenty_screens_and_its_letter_one_typed_field(ward, caplog):
     caplog.set_level(logging.INFO)
     choose()

@@ -27,7 +27,6 @@ def choose(page, choices):
         page.get_by_role("group", name=question).get_by_label(choice, exact=True).check()
 
 
-@pytest.mark.quick
 def test_a_clerk_files_a_linkage_in_eight_pages_and_the_head_sees_every_answer(ward):
     page = ward.window("shuno-tanto")
     walk = Walk(page)

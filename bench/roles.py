@@ -14,7 +14,7 @@ from disclosures.models import DisclosureRequest
 from history.writing import SYSTEM
 from incidents.models import Incident
 from organization.models import Role, User
-from records.models import Proposal
+from records.models import OutsourcingVersion, Proposal
 from records.proposals.services import steps
 from records.sheets.kinds import LINKAGE
 from records.states import Status
@@ -75,6 +75,7 @@ def _pages(ward: BenchWard) -> dict[str, tuple[User, str]]:
         "はじめの画面（審議会事務局）": (secretariat, home),
         "はじめの画面（監査）": (auditor, home),
         "記録票の編集": (clerk, reverse("edit_record", args=[LINKAGE, ward.draft.pk])),
+        "記録票の画面": (office, OutsourcingVersion.objects.filter(valid_to=None).earliest("pk").get_absolute_url()),
         "案件の審査": (office, reverse("view_proposal", args=[accepted.pk])),
         "期限の暦": (office, reverse("due_calendar")),
         "情報の流れ": (office, reverse("flow_map")),

@@ -140,6 +140,19 @@ def statements(call: Callable[[], object]) -> int:
     return len(captured)
 
 
+def sql_kilobytes(call: Callable[[], object]) -> float:
+    """Return the length of the SQL that one call sends, without its parameters. Django builds every letter of it."""
+    lengths = []
+
+    def note_length(execute: Callable[..., object], sql: str, *rest: object) -> object:
+        lengths.append(len(sql))
+        return execute(sql, *rest)
+
+    with connection.execute_wrapper(note_length):
+        call()
+    return sum(lengths) / 1000
+
+
 def peak_megabytes(call: Callable[[], object]) -> float:
     """Of Python's memory during one call."""
     tracemalloc.start()

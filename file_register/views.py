@@ -33,7 +33,7 @@ from printing import sheets as printing
 from printing.answering import answer_pdf
 from registry.coming_lists import COMING, RegisterListView
 from registry.custom_fields.lists import with_custom_columns
-from registry.misfits.queries import marks, with_marks
+from registry.misfits.queries import marks
 from registry.models import Activity
 from registry.procedure.lists import STATES, USUAL_STATE, state_conditions
 from web.batches import print_as_job
@@ -170,7 +170,7 @@ class PersonalFileListView(RegisterListView):
 def view_personalfile(request: HttpRequest, pk: int) -> HttpResponse:
     """個人情報ファイル: the version in force on a day, its sheet, the rule's answer, what may be done."""
     asked, today = as_of(request), timezone.localdate()
-    file = rules.find(with_marks(PersonalFile.objects.all(), today), request.user, "view_personalfile", pk=pk)
+    file = rules.find(PersonalFile.objects.all(), request.user, "view_personalfile", pk=pk)
     page = presenting.FilePage(request.user, file, asked.day, today)
     context = {"page": page, "as_of": asked, "misfits": marks(request.user, file, today)}
     return render(request, "file_register/personal_file.html", context)

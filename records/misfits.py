@@ -25,9 +25,9 @@ from records.register.present_names import business_fields, names_of, with_succe
 from records.register.services.revisions import START_FIELDS
 from records.sheets.kinds import KINDS, LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, PROVISION, RecordKind
 from records.sheets.regimes import CRITERIA_CLOSED
-from records.states import UNDECIDED, WAITING, Status
+from records.states import UNDECIDED, WAITING, Route, Status
 from registry.misfits.leftovers import Leftovers
-from registry.misfits.rules import CHANGE, Misfit, Remedy, Rule, register, remedy
+from registry.misfits.rules import CHANGE, Misfit, Remedy, Rule, lasts, register, remedy
 from registry.models import ActivityVersion
 from registry.procedure.effects import named
 
@@ -37,12 +37,16 @@ AUDITED_IN = {
     OUT_OF_PURPOSE.code: "uses",
     PROVISION.code: "provisions",
 }
+# Of a record's proposal. A home that has not read them keeps its misfits when any proposal takes a step.
+_STEP_COLUMNS = ["proposal__status", "proposal__lock", "proposal__return_reason", "proposal__late_reason"]
+_HEARD = [*WAITING, Status.DECIDED, Status.REPORTED]  # the states in which a proposal can have conditions
 
 
 class RecordRule(Rule):
     """A rule about the records of one kind."""
 
     related = ["proposal__department__parent", "transferred_to__parent"]
+    columns: Sequence[str] = ["valid_from", "valid_to"]  # not the status, or each step would renew the homes
 
     def __init__(self, kind: RecordKind) -> None:
         self.kind, self.noun, self.model = kind, kind.short, kind.model
@@ -50,7 +54,8 @@ class RecordRule(Rule):
     def read(self, rows: QuerySet) -> QuerySet:
         changes = self.model.objects.filter(under_way(), Q((self.kind.identity, OuterRef(self.kind.identity))))
         submitted = changes.filter(status__in=[Status.SUBMITTED, *WAITING])
-        return super().read(rows).annotate(is_being_changed=Exists(changes), has_submitted_change=Exists(submitted))
+        rows = super().read(rows).defer(*_STEP_COLUMNS)
+        return rows.annotate(is_being_changed=Exists(changes), has_submitted_change=Exists(submitted))
 
     def title_of(self, row: Any) -> str:
         return f"{self.noun}：{row.shown_title}"
@@ -95,10 +100,14 @@ class RecordsOfAbolished(RecordRule, Leftovers):
     def __init__(self, kind: RecordKind) -> None:
         super().__init__(kind)
         self.code = f"abolished-{kind.code}"
+        self.columns = [*RecordRule.columns, self.field]
 
     def hanging_on(self, activities: Any, day: date) -> QuerySet:
         rows: QuerySet = self.model.objects.filter(_not_over(day), Q((f"{self.field}__in", activities)))
         return rows
+
+    def may_apply(self, row: Any, day: date) -> bool:
+        return lasts(row, day) and row.serializable_value(self.field) is not None
 
     def rows(self, day: date) -> QuerySet:
         distant_end = Exists(self.followers().filter(end_in_effect(), ends_on__gt=day + self.notice))
@@ -149,6 +158,10 @@ class ProposalsOfAbolished(Leftovers):
 
     code, noun, model, related = "abolished-proposal", "案件", Proposal, ["department__parent"]
     advice = "案件の取下げまたは記録票の修正が必要です。"
+    columns = ["status"]
+
+    def may_apply(self, row: Proposal, day: date) -> bool:
+        return row.status in UNDECIDED
 
     def hanging_on(self, activities: Any, day: date) -> QuerySet:
         naming = Q()
@@ -175,6 +188,10 @@ class MissingCertificates(RecordRule):
     """An outsourcing that is over, or went to another contractor, without the 返還・廃棄の証明書 of its own."""
 
     code, label, audited_in, is_supervision = "certificate", "証明書が未登録", "outsourcings", True
+    columns = ["valid_to", "return_certificate_on"]
+
+    def may_apply(self, row: OutsourcingVersion, day: date) -> bool:
+        return (row.valid_to or date.max) <= day and not row.return_certificate_on.start
 
     def rows(self, day: date) -> QuerySet:
         same = Q(partner_name=OuterRef("partner_name")) | Q(partner=OuterRef("partner"))
@@ -231,6 +248,10 @@ class ExpiredContracts(RecordRule):
     """The contract is past its last day and does not renew, while the record goes on."""
 
     code, label, audited_in, is_deadline = "contract", "契約期間の経過", "outsourcings", True
+    columns = [*RecordRule.columns, "contract_to"]
+
+    def may_apply(self, row: OutsourcingVersion, day: date) -> bool:
+        return lasts(row, day) and (row.contract_to.end or date.max) < day
 
     def rows(self, day: date) -> QuerySet:
         over = Q(contract_to__end__lt=day.isoformat()) & ~Q(contract_to__end="")
@@ -258,6 +279,10 @@ class PendingRenewals(RecordRule):
     """A contract that has left the task 年度更新 for a procedure which has put nothing into force yet."""
 
     code, label, audited_in, is_deadline = "renewal", "契約の更新が未了", "outsourcings", True
+    columns = [*RecordRule.columns, "contract_to", "contract_renewal"]
+
+    def may_apply(self, row: OutsourcingVersion, day: date) -> bool:
+        return yearly_contracts.may_run_out(row, day)
 
     def rows(self, day: date) -> QuerySet:
         expired = ExpiredContracts(self.kind).rows(day).filter(pk=OuterRef("pk"))
@@ -286,10 +311,14 @@ class ChangedFacts(RecordRule):
     """A sheet that was prepared before its first day, and differs from the facts of that day (`register.facts`)."""
 
     label, is_deadline = "作成後の変更", True
+    columns = [*RecordRule.columns, "route"]
 
     def __init__(self, kind: RecordKind) -> None:
         super().__init__(kind)
         self.code, self.audited_in = f"facts-{kind.code}", AUDITED_IN[kind.code]
+
+    def may_apply(self, row: RecordVersion, day: date) -> bool:
+        return row.valid_from is None or (lasts(row, day) and row.route != Route.MIGRATION)
 
     def rows(self, day: date) -> QuerySet:
         created = self.model.history.filter(id=OuterRef("pk"), history_type="+")
@@ -332,6 +361,9 @@ class UnlistedRecipients(RecordRule):
     """A repeated provision whose recipient none of its activity's files names; it does not say which file it uses."""
 
     code, label, audited_in = "recipient", "提供先の記載なし", "provisions"
+
+    def may_apply(self, row: RecordVersion, day: date) -> bool:
+        return row.valid_from is None or lasts(row, day)
 
     def rows(self, day: date) -> QuerySet:
         has_file = Exists(self._links(day).filter(activity=OuterRef("activity")))
@@ -387,6 +419,10 @@ class UnmetConditions(Rule):
 
     code, label, noun, model = "conditions", "条件が未対応", "案件", Proposal
     related = ["department__parent", "transferred_to__parent"]
+    columns = ["status"]
+
+    def may_apply(self, row: Proposal, day: date) -> bool:
+        return row.status in _HEARD
 
     def rows(self, day: date) -> QuerySet:
         goes_ahead = Q()
@@ -394,7 +430,7 @@ class UnmetConditions(Rule):
             sheets = kind.model.objects.filter(proposal=OuterRef("pk"), is_called_off=False)
             goes_ahead |= Q(Exists(sheets.exclude(status__in=[Status.WITHDRAWN, Status.REJECTED])))
         unmet = Proposal.objects.with_unmet_conditions()
-        return unmet.filter(goes_ahead, status__in=[*WAITING, Status.DECIDED, Status.REPORTED])
+        return unmet.filter(goes_ahead, status__in=_HEARD)
 
     def read(self, rows: Any) -> QuerySet:
         had_some = Proposal.history.filter(id=OuterRef("pk")).exclude(conditions="", report_conditions="")

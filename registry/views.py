@@ -22,7 +22,7 @@ from registry.forms import AbolishActivityForm, EditActivityForm, NumberForm
 from registry.impact_subjects import of_activity
 from registry.kind_proposals import with_proposed_kinds
 from registry.misfits import leftovers
-from registry.misfits.queries import marks, with_marks
+from registry.misfits.queries import marks
 from registry.models import Activity, ActivityStatus, ActivityVersion
 from registry.procedure import filings
 from registry.procedure import views as steps
@@ -32,7 +32,7 @@ from web.editing import ServiceFormView
 def view_activity(request: HttpRequest, pk: int) -> HttpResponse:
     """業務登録: the version in force on a day, its earlier versions, and what may be done next."""
     today = timezone.localdate()
-    activity = rules.find(with_marks(Activity.objects.all(), today), request.user, "view_activity", pk=pk)
+    activity = rules.find(Activity.objects.all(), request.user, "view_activity", pk=pk)
     asked = as_of(request)
     page = presenting.ActivityPage(request.user, activity, asked.day, today)
     context = {"page": page, "as_of": asked, "misfits": marks(request.user, activity, today)}

@@ -23,7 +23,7 @@ from files.gate.queries import flagged
 from incidents.models import Incident
 from organization import rules
 from organization.models import Role
-from registry.misfits.queries import marks, with_marks
+from registry.misfits.queries import marks
 from web.forms import ReasonForm
 
 _ACTIONS = [
@@ -38,7 +38,7 @@ _ACTIONS = [
 def view_assessedwork(request: HttpRequest, pk: int) -> HttpResponse:
     """事務: what is due, the しきい値判断 of any day, its assessments and what they rest on."""
     asked, today = as_of(request), timezone.localdate()
-    work = rules.find(with_marks(AssessedWork.objects.standing(), today), request.user, "view_assessedwork", pk=pk)
+    work = rules.find(AssessedWork.objects.standing(), request.user, "view_assessedwork", pk=pk)
     may = rules.allowed(request.user, _ACTIONS, work)
     rows = AssessedWork.objects.filter(pk=work.pk).select_related("activity")
     (standing,) = standings(rows, asked.day)

@@ -87,6 +87,8 @@ def incidents_panel(user: User, subject: object) -> str:
     if (about := _about(subject)) is None or not rules.may(user, "view_incident"):
         return ""
     rows = rules.permitted(Incident.objects.standing().filter(about), user, "view_incident")
+    if not rows.exists():  # mostly so, and an incident's columns are many
+        return ""
     incidents = without_other_companies(rows.select_related("partner").order_by("-occurred_on__start", "-pk"), subject)
     return render_to_string("incidents/_related.html", {"incidents": incidents})
 

@@ -24,6 +24,10 @@ from registry.misfits.shapes import quoted
 _HOW_TO_SETTLE = "確認した日と方法を、「対応不要とする」の理由に入力してください。"
 
 
+def _is_recent(then: date | None, day: date) -> bool:
+    return then is not None and day - RECENT < then <= day
+
+
 class UnsignedContracts(RecordRule):
     """A new contract runs without the day of its 特記事項, which the contract before it had or its filing promised."""
 
@@ -31,6 +35,10 @@ class UnsignedContracts(RecordRule):
     label = "契約内容が未登録"
     audited_in = "outsourcings"
     is_supervision = True
+    columns = ["valid_from", "clauses_signed_on"]
+
+    def may_apply(self, row: OutsourcingVersion, day: date) -> bool:
+        return _is_recent(row.valid_from, day) and not row.clauses_signed_on.start
 
     def rows(self, day: date) -> QuerySet:
         signed = OutsourcingVersion.objects.exclude(clauses_signed_on__start="")
@@ -58,6 +66,10 @@ class MissingConsents(RecordRule):
     label = "再委託の承諾日が未登録"
     audited_in = "outsourcings"
     is_supervision = True
+    columns = ["valid_from", "subcontracts"]
+
+    def may_apply(self, row: OutsourcingVersion, day: date) -> bool:
+        return _is_recent(row.valid_from, day) and bool(row.subcontracts)
 
     def rows(self, day: date) -> QuerySet:
         running: QuerySet = OutsourcingVersion.objects.as_of(day).filter(valid_from__gt=day - RECENT)
@@ -78,6 +90,11 @@ class LaterContracts(RecordRule):
     code = "later-contract"
     label = "契約期間と不一致"
     audited_in = "outsourcings"
+    columns = ["valid_to", "contract_from", "contract_to"]
+
+    def may_apply(self, row: OutsourcingVersion, day: date) -> bool:
+        is_dated = bool(row.contract_from.start or row.contract_to.start)
+        return is_dated and (row.valid_to or date.min) > day - RECENT
 
     def rows(self, day: date) -> QuerySet:
         recent = OutsourcingVersion.objects.filter(valid_to__gt=day - RECENT, is_superseded=False)
@@ -119,6 +136,9 @@ class LeftSubcontractors(RecordRule):
     label = "再委託の終了"
     audited_in = "outsourcings"
     is_supervision = True
+
+    def may_apply(self, row: OutsourcingVersion, day: date) -> bool:
+        return _is_recent(row.valid_from, day)
 
     def rows(self, day: date) -> QuerySet:
         versions = OutsourcingVersion.objects.filter(is_superseded=False)
@@ -163,6 +183,9 @@ class DemandedReturns(RecordRule):
     label = "返還・廃棄が未確認"
     audited_in = "provisions"
     is_supervision = True
+
+    def may_apply(self, row: ProvisionVersion, day: date) -> bool:
+        return _is_recent(row.valid_to, day)
 
     def rows(self, day: date) -> QuerySet:
         versions = ProvisionVersion.objects.filter(is_superseded=False)

@@ -24,7 +24,7 @@ from records.models.record_versions import under_way
 from records.models.renewals import table_url
 from records.models.supervision import REPORT, UNMET, SupervisionEntry
 from records.sheets.kinds import OUTSOURCING, PROVISION
-from registry.misfits.rules import Misfit, Remedy, register, remedy
+from registry.misfits.rules import Misfit, Remedy, lasts, register, remedy
 from registry.misfits.shapes import quoted
 from registry.models import Dismissal
 
@@ -33,6 +33,10 @@ class CertificatesWithoutEnd(RecordRule):
     """The 返還・廃棄の証明書 was entered for an end that has been undone since."""
 
     code, label, audited_in, is_supervision = "undone-end", "終了の取消し", "outsourcings", True
+    columns = [*RecordRule.columns, "return_certificate_on"]
+
+    def may_apply(self, row: OutsourcingVersion, day: date) -> bool:
+        return lasts(row, day) and bool(row.return_certificate_on.start)
 
     def rows(self, day: date) -> QuerySet:
         entered = OutsourcingVersion.history.filter(
@@ -60,6 +64,9 @@ class UnmetChecks(RecordRule):
     """A check of the contractor was answered 否, and no later entry answers it otherwise."""
 
     code, label, audited_in, is_supervision = "unmet-checks", "改善が未確認", "outsourcings", True
+
+    def may_apply(self, row: OutsourcingVersion, day: date) -> bool:
+        return lasts(row, day)
 
     def rows(self, day: date) -> QuerySet:
         same = Q(outsourcing=OuterRef("outsourcing"))
@@ -92,6 +99,10 @@ class ValuesOfFormerCompany(RecordRule):
     code = "former-company"
     label = "前の委託先の記載"
     audited_in = "outsourcings"
+    columns = ["replaces"]
+
+    def may_apply(self, row: OutsourcingVersion, day: date) -> bool:
+        return row.replaces_id is not None
 
     def rows(self, day: date) -> QuerySet:
         lasting = Q(~Q(valid_to__lte=day), valid_from__isnull=False, is_superseded=False)
@@ -135,12 +146,15 @@ class LapsedContracts(RecordRule):
     audited_in = "outsourcings"
     is_supervision = True
     has_other_task = True
+    columns = [*RecordRule.columns, "contract_to", "contract_renewal"]
+
+    def may_apply(self, row: OutsourcingVersion, day: date) -> bool:
+        return not lasts(row, day) and yearly_contracts.may_run_out(row, day)
 
     def rows(self, day: date) -> QuerySet:
         settled = Dismissal.objects.filter(rule=MissingCertificates.code, case=OuterRef("pk"), is_undone=False)
-        requested = yearly_contracts.pending(day).filter(pk=OuterRef("pk"))
         over = yearly_contracts.candidates(day).filter(valid_to__lte=day, is_superseded=False)
-        return over.filter(~Exists(settled), ~Exists(requested), return_certificate_on__start="")
+        return over.filter(~Exists(settled), ~yearly_contracts.is_requested(), return_certificate_on__start="")
 
     def misfits(self, rows: Sequence[OutsourcingVersion], day: date) -> Iterator[Misfit]:
         if not modules.is_on("renew_contracts"):

@@ -52,17 +52,25 @@ class Contract:
 
 def candidates(day: date) -> QuerySet[OutsourcingVersion]:
     """What `due` chooses from: not over for a year, and neither followed, being changed nor said to end."""
+    return _running_out(day).filter(~_is_followed())
+
+
+def _is_followed() -> Exists:
     followers = OutsourcingVersion.objects.filter(replaces=OuterRef("pk"), is_called_off=False)
-    return _running_out(day).filter(~Exists(followers.exclude(status__in=[Status.WITHDRAWN, Status.REJECTED])))
+    return Exists(followers.exclude(status__in=[Status.WITHDRAWN, Status.REJECTED]))
 
 
 def pending(day: date) -> QuerySet[OutsourcingVersion]:
     """Those that have left the task 年度更新 for an undecided change or end, or for the head's approval."""
+    return _running_out(day).filter(is_requested())
+
+
+def is_requested() -> Q:
+    """Return the condition that a version's change or end is undecided, or that its renewal awaits the head."""
     undecided = OutsourcingVersion.objects.filter(replaces=OuterRef("pk"), status__in=UNDECIDED, valid_from=None)
     lines = RenewalLine.objects.filter(record=OuterRef("pk"), batch__status=BatchStatus.AWAITING_HEAD)
-    lines = lines.exclude(choice=RenewalChoice.NONE)
-    is_requested = Exists(lines) & Exists(candidates(day).filter(pk=OuterRef("pk")))
-    return _running_out(day).filter(Exists(undecided.exclude(end_in_effect())) | is_requested)
+    awaits_head = Exists(lines.exclude(choice=RenewalChoice.NONE)) & ~_is_followed()
+    return Q(Exists(undecided.exclude(end_in_effect())) | awaits_head)
 
 
 def undecided(records: Iterable[OutsourcingVersion], day: date) -> set[int]:
@@ -71,6 +79,16 @@ def undecided(records: Iterable[OutsourcingVersion], day: date) -> set[int]:
         return set()
     keys = [contract.record.pk for contract in with_last_days(records, day)]
     return set((candidates(day) | pending(day)).filter(pk__in=keys).values_list("pk", flat=True))
+
+
+def may_run_out(record: OutsourcingVersion, day: date) -> bool:
+    """Return False where the record's own days keep it out of `candidates` and `pending`."""
+    if record.valid_from is None or record.contract_renewal == Renewal.NONE:
+        return False
+    if (record.valid_to or date.max) <= day - _YEAR:
+        return False
+    last_day = min(record.last_day or date.max, record.contract_to.end or date.max)
+    return record.contract_renewal == Renewal.YEARLY or last_day <= day + AHEAD
 
 
 def _running_out(day: date) -> QuerySet[OutsourcingVersion]:

@@ -16,7 +16,7 @@ from records.planning.procedures import persons_of
 from records.planning.registrations import HANDED_ON
 from records.sheets.kinds import KINDS, OUT_OF_PURPOSE
 from records.states import Status
-from registry.misfits.rules import OFFICE, Misfit, Remedy, Rule, register, remedy
+from registry.misfits.rules import OFFICE, Misfit, Remedy, Rule, lasts, register, remedy
 from registry.models import ActivityVersion
 from web.tasks.arrivals import first_of, first_written, local_day
 
@@ -29,6 +29,10 @@ class UnlinkedProviders(RecordRule):
     code = "unlinked-provider"
     label = "提供する業務が不明"
     audited_in = AUDITED_IN[OUT_OF_PURPOSE.code]
+    columns = [*RecordRule.columns, "providing_activity"]
+
+    def may_apply(self, row: OutOfPurposeUseVersion, day: date) -> bool:
+        return lasts(row, day) and row.providing_activity_id is None
 
     def rows(self, day: date) -> QuerySet:
         numbered = ActivityVersion.objects.as_of(day).filter(activity__number__isnull=False)
@@ -58,6 +62,10 @@ class PlannedFiles(Rule):
     model = Proposal
     audited_in = "files"
     related = ["department__parent", "transferred_to__parent"]
+    columns = ["further_procedures"]
+
+    def may_apply(self, row: Proposal, day: date) -> bool:
+        return "file" in row.further_procedures
 
     def rows(self, day: date) -> QuerySet:
         planned = Proposal.objects.filter(status__in=HANDED_ON, further_procedures__icontains='"file"')

@@ -28,6 +28,10 @@ class LapsedRecords(RecordRule):
         self.code = f"lapsed-{kind.code}"
         self.audited_in = AUDITED_IN[kind.code]
 
+    def may_apply(self, row: RecordVersion, day: date) -> bool:
+        april = fiscal_year.first_day(fiscal_year.of(day))
+        return row.valid_to == april and april > day - _SHOWN_FOR
+
     def rows(self, day: date) -> QuerySet:
         april = fiscal_year.first_day(fiscal_year.of(day))
         other_side = "providing_activity" if self.kind is OUT_OF_PURPOSE else "partner_name"

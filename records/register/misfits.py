@@ -56,6 +56,9 @@ class RecordRelation(Relation, RecordRule):
 class UnconfirmedCategories(RecordRelation):
     """Migrated and older records are left to the lists' column and the yearly 安全管理措置, which count them."""
 
+    def may_apply(self, row: Version, day: date) -> bool:
+        return super().may_apply(row, day) and row.valid_from > day - RECENT
+
     def subjects(self, day: date) -> QuerySet:
         return super().subjects(day).filter(valid_from__gt=day - RECENT).exclude(route=Route.MIGRATION)
 

@@ -1,23 +1,41 @@
 """A record's history through all its versions."""
 
+from datetime import date
+
 from django.db.models import Exists, OuterRef, Value
+from django.utils import timezone
 
 from history.stories import Story
 from organization import modules, rules
 from organization.models import User
 from records.models import Proposal, RecordVersion
-from records.sheets.kinds import kind_of
+from records.register.present_names import with_present_names
+from records.sheets.kinds import RecordKind, kind_of
 
 
 def story(user: User, record: RecordVersion) -> Story:
-    """Of the versions that `user` may see; each knows whether they `may_open_proposal`."""
-    kind = kind_of(record)
+    """Of the versions that `user` may see."""
+    return Story(visible_versions(user, kind_of(record), record.pk, timezone.localdate()).values())
+
+
+def visible_versions(user: User, kind: RecordKind, pk: int, day: date) -> dict[int, RecordVersion]:
+    """Return by key the versions that `user` may see of the record that has the version `pk`.
+
+    Each knows its present names, and whether they `may_open_proposal`.
+    """
+    identity = kind.model.objects.filter(pk=pk).values(kind.identity)
     proposal = rules.permitted(Proposal.objects.filter(pk=OuterRef("proposal")), user, "view_proposal")
-    versions = kind.model.objects.filter(**{kind.identity: getattr(record, f"{kind.identity}_id")})
-    versions = versions.select_related("proposal", *kind.related).annotate(
+    related = [name for name in kind.related if name != "replaces"]
+    rows = kind.model.objects.filter(**{f"{kind.identity}__in": identity})
+    rows = rows.select_related("proposal__department__parent", *related).annotate(
         may_open_proposal=Exists(proposal), has_proposal_page=Value(modules.is_on("view_proposal"))
     )
-    return Story(rules.permitted(versions, user, kind.view_page))
+    rows = rules.permitted(with_present_names(rows, kind, day), user, kind.view_page)
+    versions = {version.pk: version for version in rows.order_by()}
+    for version in versions.values():
+        if version.replaces_id in versions:
+            version.replaces = versions[version.replaces_id]
+    return versions
 
 
 def identifying(record: RecordVersion) -> dict[str, str]:

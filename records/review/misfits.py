@@ -28,11 +28,17 @@ class MissingSheets(RecordRule):
     """Only a choice counts. The keywords of the check F13 are a hint for a reader, and would raise false alarms."""
 
     label = "必要な記録票なし"
+    columns = ["answers"]
 
     def __init__(self, kind: RecordKind, question: str, choice: str, called: RecordKind) -> None:
         super().__init__(kind)
         self.code, self.audited_in = f"missing-{called.code}-{kind.code}", f"{called.identity}s"
         self.answered, self.called = Q((f"answers__{question}__icontains", f'"{choice}"')), called
+        self.question = question
+        self.choice = choice
+
+    def may_apply(self, row: RecordVersion, day: date) -> bool:
+        return self.choice in row.answers.get(self.question, ())
 
     def rows(self, day: date) -> QuerySet:
         own = self.model.objects.filter(Q((self.kind.identity, OuterRef(OuterRef(self.kind.identity)))))

@@ -10,7 +10,7 @@ from records.misfits import RecordRule
 from records.models import SheetStatus, SurveyRow
 from records.sheets.kinds import OUT_OF_PURPOSE, PROVISION, RecordKind
 from records.surveys.surveys import DAY, SurveyedVersion
-from registry.misfits.rules import Misfit, register
+from registry.misfits.rules import Misfit, lasts, register
 
 
 class AnsweredEnds(RecordRule):
@@ -21,6 +21,9 @@ class AnsweredEnds(RecordRule):
     def __init__(self, kind: RecordKind, audited_in: str) -> None:
         super().__init__(kind)
         self.code, self.audited_in = f"survey-end-{kind.code}", audited_in
+
+    def may_apply(self, row: SurveyedVersion, day: date) -> bool:
+        return lasts(row, day)
 
     def rows(self, day: date) -> QuerySet:
         rows: QuerySet = self.model.objects.as_of(day).filter(Exists(self._answers()), self.not_ended(day))

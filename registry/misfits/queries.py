@@ -1,13 +1,12 @@
 """What the rules find: for departments, for a user, and for the page of one row."""
 
-from collections.abc import Collection, Iterable
+from collections.abc import Collection, Iterable, Sequence
 from dataclasses import dataclass, replace
 from datetime import date
 from functools import lru_cache, partial
 from typing import Any
 
 from django.db.models import Exists, OuterRef, QuerySet
-from django.db.models.functions import JSONObject
 
 from common import municipality
 from history.memo import Memo, Probes
@@ -23,8 +22,9 @@ from web.tasks.sources import USERS_A_DAY
 OWN = "own"
 WATCHED = "watched"
 _SUSPECTS = Probes(room=USERS_A_DAY)
+_APPLYING: Memo[list[Rule]] = Memo(room=USERS_A_DAY)
 _FOUND: Memo[list[Misfit]] = Memo(room=USERS_A_DAY)
-_SIFTED: Memo[set[int]] = Memo()
+_SIFTED: Memo[set[int]] = Memo(room=USERS_A_DAY)
 
 
 def find(asked: Iterable[tuple[Rule, QuerySet]], day: date, reader: Actor) -> list[Misfit]:
@@ -36,8 +36,10 @@ def _misfits(rule: Rule, rows: QuerySet, day: date, reader: Actor) -> list[Misfi
     same = rule.model.objects.filter(pk=OuterRef("pk"))
     is_visible = Exists(permissions.permitted(same, reader, f"view_{rule.model._meta.model_name}"))
     # A page's lookup may join a row more than once.
-    read = list(dict.fromkeys(rule.read(rows.annotate(is_visible=is_visible).order_by("pk"))))
-    return list(rule.misfits(read, day)) if read else []
+    read = dict.fromkeys(rule.read(rows.annotate(is_visible=is_visible).order_by("pk")))
+    # Asked here too, so that lists, pages and homes agree.
+    suspects = [row for row in read if rule.may_apply(row, day)]
+    return list(rule.misfits(suspects, day)) if suspects else []
 
 
 def _with_dismissals(found: list[Misfit]) -> list[Misfit]:
@@ -48,7 +50,7 @@ def _with_dismissals(found: list[Misfit]) -> list[Misfit]:
 
 def of_departments(departments: Collection[int] | None, day: date, reader: Actor) -> list[Misfit]:
     """Of these departments, or with None of all; without mere warnings."""
-    asked = [(rule, _owned(rule, departments, day)) for rule in _suspects(day, {})]
+    asked = [(rule, _owned(rule, departments, day)) for rule in _suspects(departments, day, {})]
     return [one for one in find(asked, day, reader) if one.since is not None]
 
 
@@ -56,11 +58,25 @@ def _owned(rule: Rule, departments: Collection[int] | None, day: date) -> QueryS
     return _rows(rule, day) if departments is None else _rows(rule, day).filter(rule.model.owned_by(departments))
 
 
-def _suspects(day: date, trail: dict[int, Any]) -> list[Rule]:
-    """Most rules find nothing on most days. Asked of the whole ward, so that all users share the answer."""
-    rows = {rule: _rows(rule, day) for rule in all_rules().values() if _is_on(rule)}
-    found = _SUSPECTS.with_rows(rows.values(), trail)
-    return [rule for rule, its in rows.items() if its in found]
+def _suspects(departments: Collection[int] | None, day: date, trail: dict[int, Any]) -> list[Rule]:
+    """Return the rules that are worth asking, since most find nothing on most days."""
+    rules = [rule for rule in all_rules().values() if _is_on(rule)]
+    if departments is not None:
+        applying = set()
+        for model in dict.fromkeys(rule.model for rule in rules):
+            key = (model, frozenset(departments), day)
+            applying.update(_APPLYING.get(key, partial(_applying_rules, model, departments, day), trail))
+        rules = [rule for rule in rules if rule in applying]
+    # Whether a rule has any row is asked of the whole ward, so that all users share the answer and its SQL.
+    found = _SUSPECTS.with_rows([_rows(rule, day) for rule in rules], trail)
+    return [rule for rule in rules if _rows(rule, day) in found]
+
+
+def _applying_rules(model: Any, departments: Collection[int], day: date) -> list[Rule]:
+    rules = [rule for rule in all_rules().values() if rule.model is model]
+    columns = {column for rule in rules for column in rule.columns}
+    rows = list(model.objects.filter(model.owned_by(departments)).only("pk", *columns).order_by())
+    return [rule for rule in rules if any(rule.may_apply(row, day) for row in rows)]
 
 
 @lru_cache(maxsize=256)  # putting them together takes longer than the database's answer
@@ -75,18 +91,24 @@ def _is_on(rule: Rule) -> bool:
 
 def of_user(user: User, day: date, trail: dict[int, Any] | None = None) -> list[Misfit]:
     """All for the office and the auditor, else those of the user's departments; the newest first."""
-    departments = own_departments(user) if user.roles_today.isdisjoint({Role.OFFICE, Role.AUDITOR}) else None
+    departments = None
+    if user.roles_today.isdisjoint({Role.OFFICE, Role.AUDITOR}):
+        departments = frozenset(own_departments(user))
     trail = {} if trail is None else trail
 
-    def read(rule: Rule) -> list[Misfit]:
-        rows = _owned(rule, departments, day)
-        rows = rows.annotate(entered_at=first_written(rule.model))
-        if rule.is_sifted:
-            rows = rows.filter(pk__in=_SIFTED.get((day, rule.code), partial(rule.sift, _rows(rule, day), day), trail))
+    def sift(rule: Rule) -> set[int]:
+        return rule.sift(_owned(rule, departments, day), day)
+
+    def read(rule: Rule, keys: set[int]) -> list[Misfit]:
+        rows = rule.model.objects.filter(pk__in=keys).annotate(entered_at=first_written(rule.model))
         return [one for one in _misfits(rule, rows, day, user) if one.since is not None and one.is_visible]
 
     whose = day, permissions.reach(user), municipality.last_read()
-    found = [one for rule in _suspects(day, trail) for one in _FOUND.get((rule, whose), partial(read, rule), trail)]
+    found = []
+    for rule in _suspects(departments, day, trail):
+        keys = _SIFTED.get((rule, departments, day), partial(sift, rule), trail)
+        if keys:
+            found += _FOUND.get((rule, frozenset(keys), whose), partial(read, rule, keys), trail)
     return sorted(_with_dismissals(found), key=lambda one: one.since or day, reverse=True)
 
 
@@ -120,45 +142,31 @@ class Mark:
     may_dismiss: bool
 
 
-def with_marks(rows: QuerySet, day: date, *, but: Collection[Any] = ()) -> QuerySet:
-    """For `marks`: a rule that has nothing for the page needs no query of its own to know that.
-
-    `but`: the models of the row's parts, which the page reads through `with_part_marks` where it has any.
-    """
-    model: Any = rows.model
-    shown = tuple(rule for rule in all_rules().values() if model in rule.pages() and rule.model not in but)
-    annotated: QuerySet = rows.annotate(may_have_marks=_may_have_marks(shown, model, day))
-    return annotated
-
-
-def with_part_marks(rows: QuerySet, whole: Any, day: date) -> QuerySet:
-    """The same for rows whose marks also stand on the page of the model `whole`."""
-    model: Any = rows.model
-    shown = tuple(rule for rule in all_rules().values() if whole in rule.pages() and rule.model is model)
-    annotated: QuerySet = rows.annotate(may_have_marks=_may_have_marks(shown, model, day))
-    return annotated
+def marks(user: User, row: Any, day: date, parts: Sequence[Any] | None = None) -> list[Mark]:
+    """For the page of `row`. `parts`: all other rows whose marks stand there, where the page has loaded them."""
+    model = type(row)
+    asked = []
+    for rule in all_rules().values():
+        if model in rule.pages() and _may_concern(rule, row, parts, day):
+            shown = _rows(rule, day).filter(rule.shown_on(model, row.pk))
+            keys = list(shown.order_by().values_list("pk", flat=True))
+            if keys:
+                asked.append((rule, rule.model.objects.filter(pk__in=keys)))
+    return [_mark(user, one, model) for one in find(asked, day, user) if one.is_visible]
 
 
-def marks(user: User, row: Any, day: date, parts: Iterable[Any] = ()) -> list[Mark]:
-    """For the page of `row`, which was read through `with_marks`."""
-    codes = {code for one in (row, *parts) for code, may_have in one.may_have_marks.items() if may_have}
-    suspect = [rule for rule in all_rules().values() if rule.code in codes]
-    found = find([(rule, _shown_on(rule, type(row), row.pk, day)) for rule in suspect], day, user)
-    return [_mark(user, one, type(row)) for one in found if one.is_visible]
+def _may_concern(rule: Rule, row: Any, parts: Sequence[Any] | None, day: date) -> bool:
+    if isinstance(row, rule.model):
+        return rule.may_apply(row, day)
+    if parts is None:
+        return True
+    return any(rule.may_apply(part, day) for part in parts if isinstance(part, rule.model))
 
 
 def _mark(user: User, misfit: Misfit, model: Any) -> Mark:
     is_own = misfit.rule.pages()[model] == misfit.rule.case_field
     remedies = misfit.remedies if is_own and misfit.dismissal is None else ()
-    allowed = [one for one in remedies if permissions.may_on(user, one.action, one.row)]
+    allowed = [one for one in remedies if permissions.allowed(user, [one.action], one.row)]
     action = "undo_dismissal" if misfit.dismissal else "dismiss_misfit"
-    return Mark(misfit, is_own, allowed, not misfit.is_blocking and permissions.may_on(user, action, misfit.row))
-
-
-def _shown_on(rule: Rule, model: Any, key: Any, day: date) -> QuerySet:
-    return _rows(rule, day).filter(rule.shown_on(model, key)).order_by()
-
-
-@lru_cache(maxsize=32)  # putting it together takes longer than the database's answer
-def _may_have_marks(shown: tuple[Rule, ...], model: Any, day: date) -> JSONObject:
-    return JSONObject(**{rule.code: Exists(_shown_on(rule, model, OuterRef("pk"), day)) for rule in shown})
+    may_dismiss = not misfit.is_blocking and bool(permissions.allowed(user, [action], misfit.row))
+    return Mark(misfit, is_own, allowed, may_dismiss)

@@ -13,7 +13,7 @@ from django.utils import timezone
 from common.municipality import localize
 from organization import modules
 from registry.coming import Plan
-from registry.misfits.rules import CHANGE, Misfit, Remedy, Rule, all_rules, remedy
+from registry.misfits.rules import CHANGE, Misfit, Remedy, Rule, all_rules, lasts, remedy
 from registry.misfits.shapes import Breach, Shape
 from registry.misfits.sources import Reading, Version
 from registry.models import UNDECIDED
@@ -26,11 +26,12 @@ class Relation(Rule):
     """One shape, asked of the versions of one register. A subclass for each register says how a misfit is settled."""
 
     identity: str  # the foreign key from a version to its entry
-    is_sifted = True
     is_foreseen = True
 
     def __init__(self, code: str, shape: Shape) -> None:
         self.code, self.shape, self.label, self.is_deadline = code, shape, shape.label, shape.is_deadline
+        links = {source.here for source in shape.sources} - {"pk"}
+        self.columns = ["valid_from", "valid_to", *links, *shape.columns]
 
     def lasting(self, day: date) -> QuerySet:
         """The versions in force on `day` or later."""
@@ -50,12 +51,14 @@ class Relation(Rule):
     def settle(self, misfit: Misfit, breach: Breach) -> None:
         """Fill in the remedies and whatever else depends on the register."""
 
+    def may_apply(self, row: Version, day: date) -> bool:
+        return lasts(row, day) and self.shape.may_apply(row)
+
     def rows(self, day: date) -> QuerySet:
         return self.subjects(day).filter(self.shape.suspects(day))
 
     def sift(self, rows: QuerySet, day: date) -> set[int]:
-        links = {source.here for source in self.shape.sources} - {"pk"}
-        narrow = rows.only("valid_from", "valid_to", self.identity, *links, *self.shape.columns)
+        narrow = rows.only(self.identity, *self.columns)
         return {one.row.pk for one in self.shape.breaches(list(narrow), Reading(day))}
 
     def misfits(self, rows: Sequence[Version], day: date) -> Iterator[Misfit]:

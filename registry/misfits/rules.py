@@ -32,6 +32,11 @@ def remedy(label: str, action: str, row: Any, *before: Any, query: str = "") -> 
     return Remedy(label, action, row, reverse(action, args=[*before, row.pk]) + query)
 
 
+def lasts(version: Any, day: date) -> bool:
+    """Return whether a version is in force on `day` or later."""
+    return version.valid_from is not None and (version.valid_to or date.max) > day
+
+
 class Cause(NamedTuple):
     """What the misfits of several rows have in common. `key` is a slug, and `title` names those rows."""
 
@@ -114,12 +119,16 @@ class Rule:
     is_deadline = False  # it had to be settled before `since`, so its task is overdue from then
     is_foreseen = False  # it can be known before `since`, so the day before is its day, also once that has passed
     has_other_task = False  # the home of the row's department asks for the same already
-    is_sifted = False  # most of its `rows` may fit, so the homes read only those that `sift` gives
+    columns: Sequence[str] = ()  # the fields that `may_apply` reads
     case_field = "pk"  # the foreign key to what has the page, where the row is a version of that
     related: Sequence[str] = ()  # for `select_related`
 
+    def may_apply(self, row: Any, day: date) -> bool:
+        """Return False where the row's own `columns` rule a misfit out, which spares its page and its 課 a query."""
+        return True
+
     def rows(self, day: date) -> QuerySet:
-        """The rows that may not fit on `day`, whoever's they are. Filters only: pages ask for it in a subquery."""
+        """The rows that may not fit on `day`, whoever's they are. Filters only: their keys are read first."""
         raise NotImplementedError
 
     def read(self, rows: QuerySet) -> QuerySet:
@@ -131,8 +140,8 @@ class Rule:
         raise NotImplementedError
 
     def sift(self, rows: QuerySet, day: date) -> set[int]:
-        """The keys of those rows that do not fit. It reads few columns, so that few writes renew it."""
-        raise NotImplementedError
+        """The keys of the rows that a home must read whole. It reads few columns, so that few writes renew it."""
+        return set(rows.order_by().values_list("pk", flat=True))
 
     def pages(self) -> Mapping[Any, str]:
         """The models whose pages show its mark, each with the lookup that leads there from a row."""

@@ -43,6 +43,10 @@ class Shape:
     is_deadline = False
     of_every_version = False  # else only of an entry's newest, so that a change for a later day settles it
 
+    def may_apply(self, row: Version) -> bool:
+        """Return False where the row's `columns` and links rule a breach out."""
+        return any(row.serializable_value(source.here) for source in self.sources)
+
     def suspects(self, day: date) -> Q:
         """It must hold wherever `breaches` finds something, and should hold for little else."""
         raise NotImplementedError
@@ -188,6 +192,9 @@ class Implies(Shape):
         self.sources = [sign.source for sign in signs if sign.source]
         self.columns = [field, *(sign.field for sign in signs if not sign.source)]
 
+    def may_apply(self, row: Version) -> bool:
+        return not getattr(row, self.field)
+
     def suspects(self, day: date) -> Q:
         lasts = Q(valid_to=None) | Q(valid_to__gt=day)
         signs = [
@@ -228,6 +235,9 @@ class Open(Shape):
 
     def __init__(self, *answers: Answer, cause: Cause | None = None) -> None:
         self.answers, self.cause, self.columns = answers, cause, [one.field for one in answers]
+
+    def may_apply(self, row: Version) -> bool:
+        return any(answer.said_by(row) for answer in self.answers)
 
     def suspects(self, day: date) -> Q:
         return reduce(or_, (one.condition for one in self.answers))

@@ -32,6 +32,7 @@ from records.sheets.kinds import OUT_OF_PURPOSE, OUTSOURCING
 from records.states import Route
 from registry.corrections import correct_activity
 from registry.misfits import queries
+from registry.misfits.rules import all_rules
 from registry.misfits.services import MisfitChanged, dismiss_misfit
 from registry.services import register_activity
 from registry.transfers.services import transfer_activity, undo_activity_transfer
@@ -393,15 +394,16 @@ def test_a_sheet_whose_sources_never_changed_is_not_read_and_more_that_differ_co
 
 
 @pytest.mark.both_engines
-def test_a_page_reads_only_the_rules_that_have_something_for_it(ward):
-    sheets = queries.with_marks(OutsourcingVersion.objects.filter(pk=renew(ward).pk), TODAY)
-    fitting = sheets.get()
+def test_a_page_asks_only_the_rules_that_its_loaded_row_can_break(ward):
+    sheet = renew(ward)
+    assert queries.marks(ward.office, sheet, TODAY) == []
     merge(ward)
-    differing = sheets.get()
-    (mark,) = queries.marks(ward.office, differing, TODAY)
-    alone = statements(lambda: queries.of_row(mark.misfit.rule, differing, TODAY, ward.office))
-    assert statements(lambda: queries.marks(ward.office, differing, TODAY)) == alone
-    assert statements(lambda: queries.marks(ward.office, fitting, TODAY)) == 0
+    (mark,) = queries.marks(ward.office, sheet, TODAY)
+    assert mark.misfit.rule.code == "facts-outsourcing"
+    shown = [rule for rule in all_rules().values() if OutsourcingVersion in rule.pages()]
+    sheet.valid_to = TODAY - timedelta(days=800)
+    sheet.valid_from = TODAY - timedelta(days=900)
+    assert statements(lambda: queries.marks(ward.office, sheet, TODAY)) <= 2 < len(shown)
 
 
 def test_the_undo_of_a_renaming_lists_the_sheets_that_keep_the_wrong_name(ward, client):

@@ -1,13 +1,15 @@
-"""What opening a page may cost: 40 queries, and no write but a logged look. The exceptions stand here."""
+"""What opening a page may cost: 40 queries, 60 kB of SQL, and no write but a logged look. The exceptions stand here."""
 
 from django.core.management import call_command
 from django.db import connection, reset_queries
 from django.test.utils import CaptureQueriesContext
 
+from bench.timing import sql_kilobytes
 from tests.ending import end_transaction
 from tests.writes import kept_writes
 
 MOST_QUERIES = 40
+MOST_KILOBYTES = 60  # so that no count is met by packing queries into one
 _COUNTS = "counts every register for the year"
 _HANGS = "asks every register what hangs on the activity"
 _COMPARES = "composes the draft from the present facts, to show what has changed"
@@ -22,6 +24,23 @@ MORE_QUERIES = {
     "complete_statement": (48, _COMPARES),
     "view_disclosurerequest": (45, "reads each kind of row of the request, and composes the next letter"),
     "strike_out_request": (65, "reads each kind of row that goes with the request"),
+}
+# By route: the most kilobytes of SQL that it sends on the demo, and why.
+_FORESEES = "asks every relation what the filing would break"
+_PRECHECKS = "reads every register of the department"
+MORE_KILOBYTES = {
+    "abolish_activity": (95, _HANGS),
+    "request_activity_abolition": (80, _HANGS),
+    "undo_activity_abolition": (80, _HANGS),
+    "undo_activity_registration": (70, _HANGS),
+    "submit_activity": (75, _FORESEES),
+    "approve_activity": (75, _FORESEES),
+    "register_activity": (75, _FORESEES),
+    "audit_precheck": (120, _PRECHECKS),
+    "answer_audit": (85, _PRECHECKS),
+    "answer_self_check": (100, _PRECHECKS),
+    "view_selfcheck": (85, _PRECHECKS),
+    "view_disclosurerequest": (65, "reads each kind of row of the request, and composes the next letter"),
 }
 # The tables of logged looks, and the trail that signs them.
 LOOKS = {
@@ -45,16 +64,23 @@ def open_page(client, page):
     """The response, and what is wrong with its cost."""
     if WRITES.get(page.name) is _INDEX:  # a page catches up for a time, so its queries would follow the machine's speed
         call_command("index_changes", verbosity=0)
-    reset_queries()  # Django's log keeps 9,000, and a full one would count none
-    with kept_writes() as written, CaptureQueriesContext(connection) as queries:
-        response = client.get(page.address)
-    most = MORE_QUERIES.get(page.name, [MOST_QUERIES])[0]
-    count = len(queries)
-    if count > most:  # a first visit also logs its look and fills `history.memo`
+    responses = []
+    with kept_writes() as written:
+        excess = _excess(page, lambda: responses.append(client.get(page.address)))
+    if excess:  # a first visit also logs its look and fills `history.memo`
         end_transaction()
-        with CaptureQueriesContext(connection) as queries:
-            client.get(page.address)
-        count = len(queries)
+        excess = _excess(page, lambda: client.get(page.address))
     tables = {sql.split('"')[1] for sql in written} - LOOKS - set(WRITES.get(page.name, [()])[0])
-    faults = [f"{page.name} writes {table}" for table in sorted(tables)]
-    return response, faults + [f"{page.name} takes {count} queries at {page.address}"] * (count > most)
+    return responses[0], [f"{page.name} writes {table}" for table in sorted(tables)] + excess
+
+
+def _excess(page, visit):
+    reset_queries()  # Django's log keeps 9,000, and a full one would count none
+    with CaptureQueriesContext(connection) as queries:
+        kilobytes = sql_kilobytes(visit)
+    faults = []
+    if len(queries) > MORE_QUERIES.get(page.name, [MOST_QUERIES])[0]:
+        faults.append(f"{page.name} takes {len(queries)} queries at {page.address}")
+    if kilobytes > MORE_KILOBYTES.get(page.name, [MOST_KILOBYTES])[0]:
+        faults.append(f"{page.name} sends {kilobytes:.0f} kB of SQL at {page.address}")
+    return faults

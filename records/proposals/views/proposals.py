@@ -29,8 +29,8 @@ from records.proposals.views.base import PROPOSALS, CommentedFormView, DraftForm
 from records.review.inquiring import of_file
 from records.review.services.inquiries import sides_of
 from records.sheets import buffering
-from records.sheets.kinds import KINDS, kind_of
-from registry.misfits.queries import marks, with_marks, with_part_marks
+from records.sheets.kinds import kind_of
+from registry.misfits.queries import marks
 from web.editing import ServiceFormView
 
 # How many earlier files the page of a new one offers to begin from; the others are found in their list.
@@ -41,10 +41,9 @@ def view_proposal(request: HttpRequest, pk: int) -> HttpResponse:
     """案件: its state, its sheets, and what may be done next."""
     today = timezone.localdate()
     rows = PROPOSALS.with_kinds().annotate(self_approver=self_approver(), submission=submission())
-    sheet_models = [kind.model for kind in KINDS.values()]
-    rows = with_marks(rows.annotate(clauses_id=clauses.attached("pk")), today, but=sheet_models)
+    rows = rows.annotate(clauses_id=clauses.attached("pk"))
     proposal = rules.find(rows, request.user, "view_proposal", pk=pk)
-    records = proposal.records(lambda sheets: with_part_marks(sheets, Proposal, today))
+    records = proposal.records()
     rights = open_actions(request.user, proposal, records)
     papers = list(proposal.papers.in_use())
     may_edit = "edit_proposal" in rights

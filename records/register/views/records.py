@@ -7,7 +7,7 @@ from functools import partial
 from typing import Any, cast
 
 from django.contrib import messages
-from django.http import HttpRequest, HttpResponse
+from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import render
 from django.urls import reverse
 from django.utils import timezone
@@ -16,6 +16,7 @@ from django.utils.http import urlencode
 
 from history.conflicts import Difference
 from history.errors import StaleEdit
+from history.stories import Story
 from organization import rules
 from printing import output, sheets
 from printing.answering import answer_pdf
@@ -35,10 +36,10 @@ from records.proposals.views.base import RecordFormView, records_of
 from records.register.errata import errata
 from records.register.forms.revisions import BeginChangeForm
 from records.register.impact import partner_slug
-from records.register.present_names import name_changes, with_present_names
+from records.register.present_names import name_changes
 from records.register.schedule import scheduled_for
 from records.register.services import amending, refreshes
-from records.register.stories import story
+from records.register.stories import visible_versions
 from records.register.superseded import current_version
 from records.register.views import reversals
 from records.review.services.remarks import remarks
@@ -55,10 +56,12 @@ from web.editing import ActionView
 def view_record(request: HttpRequest, kind: RecordKind, pk: int) -> HttpResponse:
     """記録票; `?changes=1` marks what a 変更 changes."""
     today = timezone.localdate()
-    rows = misfits.with_marks(with_present_names(records_of(kind), kind, today), today)
-    record = rules.find(rows, request.user, kind.view_page, pk=pk)
+    versions = visible_versions(request.user, kind, pk, today)
+    if pk not in versions:
+        raise Http404
+    record = versions[pk]
     marks = request.GET.get("changes") == "1"
-    history = story(request.user, record)
+    history = Story(versions.values())
     entries = history.writes_of(record)
     actions = [*actions_of(timeline_of(record)), "correct_record", "complete_record", "supervision", "record_contract"]
     allowed = rules.allowed(request.user, [*actions, "confirm_data_categories", *reversals.actions_of(record)], record)

@@ -49,6 +49,13 @@ class Reach(models.TextChoices):
     UNDELIVERED = "undelivered", "不達（返戻など）"
 
 
+class ReportKind(models.TextChoices):
+    """Which of the law's two reports the Commission was sent."""
+
+    PROMPT = "prompt", "速報"
+    FINAL = "final", "確報"
+
+
 class TellingQuerySet(InUseQuerySet):
     """Reads of who was told."""
 
@@ -63,6 +70,9 @@ class Telling(TrackedModel):
     incident = models.ForeignKey(Incident, models.PROTECT, related_name="tellings", verbose_name="事故")
     audience = models.CharField("相手", max_length=20, choices=Audience)
     name = models.CharField("相手の名称", max_length=80, blank=True, help_text="例：文教委員会、臨時校長会")
+    # Null: nobody was asked, as in an import.
+    is_commission = models.BooleanField("個人情報保護委員会", null=True, blank=True)
+    report_kind = models.CharField("報告の種別", max_length=12, choices=ReportKind, blank=True, default="")
     told_on = PartialDateField("報告・通知日")
     by_whom = models.CharField(
         "実施者", max_length=80, blank=True, help_text="職名か課名。氏名は入力しないでください。"

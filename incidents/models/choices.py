@@ -57,6 +57,15 @@ class Identifiability(models.TextChoices):
     NOT_IDENTIFIABLE = "not_identifiable", "識別できない"
 
 
+class PaymentMeans(models.TextChoices):
+    """The means of payment that the data could be used to abuse."""
+
+    ACCOUNT = "account", "預貯金口座"
+    CARD = "card", "クレジットカード"
+    BOTH = "both", "預貯金口座やクレジットカード"
+    OTHER = "other", "その他"
+
+
 class SecondaryDamage(models.TextChoices):
     """二次被害."""
 

@@ -5,6 +5,7 @@ from dataclasses import replace
 from datetime import date
 from itertools import product
 
+from django.db.models import Q
 from django.utils import timezone
 
 from common.repeated_reads import read_once, reading_once
@@ -164,7 +165,7 @@ def require_same_figures(statement: Statement) -> None:
             require_present_figures(statement.incident, section.text)
     rows = Quantity.objects.filter(incident__in=joint_releases.incidents_of(statement), is_removed=False)
     figures = set(rows.filter(counted=Counted.AFFECTED).values_list("value", flat=True))
-    for section in statement.sections.filter(key__in=("persons", "lost"), is_removed=False):
+    for section in statement.sections.filter(Q(key="lost") | Q(key__startswith="persons"), is_removed=False):
         if lost := sorted((numbers_in(section.drafted) & figures) - numbers_in(section.text)):
             raise DomainError(
                 f"「{section}」に、事故に登録された数（{lost[0]:,}）がありません。"

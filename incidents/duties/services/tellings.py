@@ -60,6 +60,8 @@ def edit_telling(row: Telling, *, values: Mapping[str, Any], on: date, lock: int
     if values.get("reach") == Reach.UNDELIVERED != row.reach:
         raise ValidationError({"reach": "不達は、通知した行を残したまま、新しい行として追加してください。"})
     reach, persons = row.reach, row.persons or 0
+    if any(values.get(name, getattr(row, name)) != getattr(row, name) for name in ("audience", "note")):
+        row.public_text = ""
     for name, value in values.items():
         setattr(row, name, value)
     _check(row, on)

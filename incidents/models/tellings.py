@@ -83,7 +83,7 @@ class Telling(TrackedModel):
     reach = models.CharField("本人通知の区分", max_length=12, choices=Reach, blank=True, default="")
     asked = models.TextField("依頼事項", blank=True, validators=[reason_text])
     note = models.TextField("内容", blank=True, validators=[reason_text])
-    public_text = models.TextField("対外的な文", blank=True, validators=[reason_text])  # what a release says of it
+    public_text = models.TextField("対外的な文", blank=True, default="", validators=[reason_text])
     letter = models.ForeignKey(
         StoredFile, models.PROTECT, null=True, blank=True, related_name="+", verbose_name="送付文書"
     )

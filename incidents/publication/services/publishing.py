@@ -193,16 +193,19 @@ def word_incident(
     reason: str = "",
     lines: Mapping[int, str] | None = None,
     facts: Mapping[str, object] | None = None,
+    tellings: Mapping[int, str] | None = None,
 ) -> Incident:
     """対外的な件名と概要, and by their keys the `lines` of the timeline; the public page stays as it is.
 
-    `facts` are the `receivers` and the `channel` that the same form asks for.
+    `tellings` are, by their keys, the lines that papers print for those. `facts` are other columns of the same form.
     Raises NamesStaff, LooksLikeName, StaleEdit, and DomainError for a summary that does not say what happened.
     """
     incident = locked(incident, actor, "word_incident")
     incident.check_lock(lock)
     texts = [("「対外的な件名」", public_title), ("「対外的な概要」", public_summary)]
     texts += [("「経緯」", text) for text in (lines or {}).values()]
+    texts += [("「報告・通知先」", text) for text in (tellings or {}).values()]
+    texts.append(("「問合せ先の電話番号」", str((facts or {}).get("telephone", ""))))
     if is_bare(public_summary):
         raise DomainError("概要が定型文のままです。何が、どのように、どのような相手に渡ったかを入力してください。")
     require_no_staff_names([*texts, ("「問合せ先」", contact)])
@@ -212,6 +215,11 @@ def word_incident(
     for event in incident.events.in_use():
         if lines and event.pk in lines:
             event.store_as(actor, action="word_incident", public_text=lines[event.pk], is_worded=True)
+    for telling in incident.tellings.in_use() if tellings else ():
+        if tellings and tellings.get(telling.pk, telling.public_text) != telling.public_text:
+            telling.store_as(actor, action="word_incident", public_text=tellings[telling.pk])
+    if contact != incident.contact and "telephone" not in (facts or {}):  # a program's contact has its number in it
+        incident.telephone = ""
     before = present_facts(incident)
     incident.public_title, incident.public_summary, incident.contact = public_title, public_summary, contact
     if is_published(incident):

@@ -27,8 +27,13 @@ def data_of(row: Mapping[str, Any]) -> dict[str, Any]:
         "month": _month(row["month"]) if is_told else None,
         "actor": _actor(row["actor"]) if is_told else None,
         "departments": list(row["departments"]),
-        "quantities": [dict(_quantity(words)) for words in row["figures"]],
+        "quantities": _quantities(row),
     }
+
+
+def _quantities(row: Mapping[str, Any]) -> list[dict[str, Any]]:
+    """A table that an earlier release issued holds its figures only in words."""
+    return [dict(one) for one in row.get("quantities") or map(_quantity, row["figures"])]
 
 
 def month_in(day: PartialDate) -> str:

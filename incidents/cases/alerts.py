@@ -7,6 +7,7 @@ from common.wareki import format_date
 from history.writing import Actor
 from incidents.cases import figures
 from incidents.models import Counted, Incident, Measure
+from incidents.models.quantities import total_persons
 from notices.services import tell
 from organization.charge_holders import holders
 from organization.models import Assignment, Role, User
@@ -42,7 +43,11 @@ def alert_owner(measure: Measure, on: date, actor: Actor) -> None:
 
 
 def _text(incident: Incident) -> str:
-    rows = incident.quantities.filter(is_removed=False, counted=Counted.AFFECTED, value__isnull=False)[:3]
-    size = "、".join(figures.words(figures.of(row)._replace(of_what="")) for row in rows) or "件数・人数は未確認"
+    rows = list(incident.quantities.filter(is_removed=False, counted=Counted.AFFECTED))
+    total = total_persons(rows)
+    sizes = [total.words] if total and total.value else []
+    others = [row for row in rows if row.value and not row.counts_persons]
+    sizes += [figures.words(figures.of(row)._replace(of_what="")) for row in others]
+    size = "、".join(sizes[:3]) or "件数・人数は未確認"
     where = f"{incident.department.name}から" if incident.department else ""
     return f"{where}事故の報告があります（{incident.kind.name}、{size}）。"

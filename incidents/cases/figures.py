@@ -2,13 +2,13 @@
 
 import re
 import unicodedata
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 from contextlib import suppress
 from typing import NamedTuple
 
 from common.values import Read, counts, joined, without_note
 from incidents.models import Certainty, Quantity
-from incidents.models.quantities import PERSONS
+from incidents.models.quantities import PERSONS, count_words
 
 # The usual units, the longest first. Any other word behind a figure is a unit too.
 UNITS = (
@@ -19,6 +19,7 @@ MOST = 999_999_999
 LONGEST_UNIT, LONGEST_WHAT = 8, 40
 # Persons are written one way, so that they can be added.
 _SAME = dict.fromkeys(("名", "人", "名様"), PERSONS)
+PERSON_UNITS = frozenset({PERSONS, "人分", *_SAME})
 _NO_PAPER_SIZE = "(?!(?<=[AB])(?<![A-Z][AB])[3-5](?![0-9,]))"  # A4用紙3枚
 _NUMBER = re.compile(rf"{_NO_PAPER_SIZE}({counts.NUMBER})")
 _BETWEEN = "、,・/;()"
@@ -26,16 +27,23 @@ _SEPARATOR = re.compile(rf"[{_BETWEEN}]|および|及び")
 _LEADING = re.compile(rf"\A(?:[{_BETWEEN}]|および|及び)+")
 # 予約12件, 契約3件, 誓約3件: the last letter of what is counted, no 「約」.
 _ABOUT = "(?<![予契要規誓公協条婚解特節制集])約|およそ"
-_BEFORE = re.compile(rf"(?:合?計(?=延べ?|約|およそ|\Z))?(?P<what>[^+.\-]*?)(?P<gross>延べ?)?(?P<about>{_ABOUT})?")
+_AT_MOST = "最大で?も?|多く[とて]も"
+_BEFORE = re.compile(
+    rf"(?:合?計(?=延べ?|最大|約|およそ|\Z))?(?P<what>[^+.\-]*?)(?P<gross>延べ?)?(?P<most>{_AT_MOST})?(?P<about>{_ABOUT})?"
+)
 _QUALIFIER = re.compile(rf"(?:{counts.QUALIFIER})(?=:?\Z)")
-_AFTER = re.compile(r"(?P<unit>[^\W\d_]*?)(?P<per>分)?(?:(?P<least>以上)|(?P<about>程度|ほど|前後))?")
+_AFTER = re.compile(
+    r"(?P<unit>[^\W\d_]*?)(?P<per>分)?(?:(?P<least>以上)|(?P<most>以下|以内|の一部)|(?P<about>程度|ほど|前後))?"
+)
+# 668名分(対象者650名分、送付先18名分)
+_BREAKDOWN = re.compile(r"(?P<whole>[^()]*(?:[名人]分?(?:以上)?|人数不明))\((?P<parts>[^()]+)\)")
 # A usual unit, then what the next figure counts: 児童3名保護者2名. One letter more is another unit: 2部署3名.
-_RUN_ON = re.compile(rf"(?P<own>(?>(?:{'|'.join(UNITS)})分?(?:以上|程度)?))(?P<next>.{{2,}})")
-_MARKS_OF_NEXT = re.compile(rf"(?:合?計)?(?:延べ?)?(?:{_ABOUT})?\Z")
-# Dates, places and amounts (3月分, 2階, 500円), and limits that no certainty stands for (10名以下).
+_RUN_ON = re.compile(rf"(?P<own>(?>(?:{'|'.join(UNITS)})分?(?:以上|以下|程度)?))(?P<next>.{{2,}})")
+_MARKS_OF_NEXT = re.compile(rf"(?:合?計)?(?:延べ?)?(?:{_AT_MOST})?(?:{_ABOUT})?\Z")
+# Dates, places and amounts (3月分, 2階, 500円), and limits that no certainty stands for (10名未満).
 _NO_UNIT = re.compile(
     r"(?:年|月|日|時|週|[かヶカ]月|号|階|丁目|番|歳|円|期|学[年期]|回目|分|万|千|百|億|名.|人.).*"
-    r"|.*(?:以下|未満|以内|弱|強|超|余り?|から|まで|中|不明)"
+    r"|.*(?:未満|弱|強|超|余り?|から|まで|中|不明)"
 )
 _PENDING = "|".join(counts.PENDING)
 _UNKNOWN = re.compile(
@@ -53,6 +61,7 @@ class Figure(NamedTuple):
     of_what: str = ""
     certainty: str = Certainty.EXACT
     is_gross: bool = False
+    is_breakdown: bool | None = None
 
 
 def parse(text: str, unit: str = "") -> list[Figure]:
@@ -72,7 +81,7 @@ def read(text: str, unit: str = "") -> Read[list[Figure]]:
 
 
 def read_whole(text: str, stored: str = "") -> list[Figure]:
-    """`read` for a form, which drops nothing: ValueError says what can be entered. A `stored` line may stay."""
+    """`read` for the text that a program posts, which drops nothing: ValueError says what can be entered. A `stored` line may stay."""
     try:
         found = parse(text)
     except ValueError:
@@ -82,13 +91,14 @@ def read_whole(text: str, stored: str = "") -> list[Figure]:
     for one in found:
         if (word := _QUALIFIER.search(one.of_what)) and words(one) not in stored.splitlines():
             raise ValueError(
-                f"数の前の「{word[0]}」は読み取れません。概数は「約2名分」、下限は「2名分以上」のように入力してください。"
+                f"数の前の「{word[0]}」は読み取れません。"
+                "概数は「約2名分」、下限は「2名分以上」、上限は「最大2名分」のように入力してください。"
             )
     return found
 
 
 def _read_line(line: str, unit: str) -> Read[list[Figure]]:
-    """A band is its lower bound. A part (うち…) is not added to its whole."""
+    """A band is its lower bound, or its upper one where it has no other. A part (うち…) is not added to its whole."""
     count, before = counts.in_brackets(line)
     bare, note = without_note(count)
     if not re.match("うち|内", note):
@@ -97,8 +107,11 @@ def _read_line(line: str, unit: str) -> Read[list[Figure]]:
     band = counts.band_of(bare)
     if band is None or band.lowest == band.highest:
         return Read(_figures(bare if note else line, unit), joined(before, note))
-    least = f"{band.lowest}{band.unit}以上" if band.lowest else f"{band.unit}数不明"
-    return Read(_figures(least, unit), joined(before, bare * (band.highest is not None), note))
+    if band.lowest:
+        bound = f"{band.lowest}{band.unit}以上"
+    else:
+        bound = f"最大{band.highest}{band.unit}" if band.highest else f"{band.unit}数不明"
+    return Read(_figures(bound, unit), joined(before, bare * (band.highest is not None), note))
 
 
 def unknown(unit: str = "件", of_what: str = "") -> Figure:
@@ -111,9 +124,16 @@ def words(figure: Figure) -> str:
     return str(Quantity(**figure._asdict()))
 
 
+def listed(found: Sequence[Figure]) -> str:
+    """Return the figures on one line that `parse` reads back, a breakdown in brackets behind its whole."""
+    if any(one.is_breakdown for one in found):
+        return "、".join(count_words(Quantity(**one._asdict()) for one in found))
+    return "、".join(map(words, found))
+
+
 def of(row: Quantity) -> Figure:
     """The figure of a row of the case."""
-    return Figure(row.value, row.unit, row.of_what, row.certainty, row.is_gross)
+    return Figure(row.value, row.unit, row.of_what, row.certainty, row.is_gross, row.is_breakdown)
 
 
 def written(quantities: Iterable[Quantity]) -> str:
@@ -122,6 +142,23 @@ def written(quantities: Iterable[Quantity]) -> str:
 
 
 def _figures(line: str, unit: str) -> list[Figure]:
+    """Persons in brackets behind an unnamed number of persons are its breakdown."""
+    found = _unmarked(line, unit)
+    bracketed = _BREAKDOWN.match(counts.folded(line))
+    if bracketed is None:
+        return found
+    first = len(_unmarked(bracketed["whole"], unit))
+    whole = found[first - 1]
+    if whole.of_what or whole.is_gross or first == len(found):
+        return found
+    for place in range(first, first + len(_unmarked(bracketed["parts"], unit))):
+        part = found[place]
+        if part.unit == PERSONS and not part.is_gross and (part.value or 0) <= (whole.value or MOST):
+            found[place] = part._replace(is_breakdown=True)
+    return found
+
+
+def _unmarked(line: str, unit: str) -> list[Figure]:
     text = unicodedata.normalize("NFKC", line)
     if re.search(r"[0-9]\s+[0-9]", text):
         raise _unreadable(line)
@@ -187,9 +224,15 @@ def _figure(before: str, number: str, after: str, line: str, bare_unit: str) -> 
     if not 0 < value <= MOST:
         raise ValueError(f"「{line}」の数は、1以上{MOST:,}以下にしてください。")
     about = head["about"] or tail["about"]
-    if about and tail["least"]:
-        raise ValueError(f"「{line}」は、「約」と「以上」のどちらかにしてください。")
-    certainty = Certainty.ABOUT if about else Certainty.AT_LEAST if tail["least"] else Certainty.EXACT
+    most = head["most"] or tail["most"]
+    if (about or most) and tail["least"]:
+        raise ValueError(f"「{line}」は、「{'約' if about else '最大'}」と「以上」のどちらかにしてください。")
+    if most:
+        certainty = Certainty.AT_MOST_ABOUT if about else Certainty.AT_MOST
+    elif tail["least"]:
+        certainty = Certainty.AT_LEAST
+    else:
+        certainty = Certainty.ABOUT if about else Certainty.EXACT
     return Figure(value, unit, head["what"].rstrip(_BETWEEN), certainty, head["gross"] is not None)
 
 

@@ -6,7 +6,7 @@ from typing import NamedTuple
 
 from common.leaks import ENCRYPTED_ARTICLES, Head, Law
 from incidents.models import Certainty, Counted, DutyReply, Incident, Quantity
-from incidents.models.quantities import PERSONS
+from incidents.models.quantities import UPPER_BOUNDS, count_words, person_rows
 
 # 「約」 is taken to be right to a fifth: 約100名分 may be 80 or 120, 約36名分 is no 101.
 _ABOUT = 5
@@ -31,34 +31,41 @@ class Persons:
     """本人の数: how many at least and at most (None: no limit is known), and the figures in words.
 
     `beside`: what else was affected, in words; behind 60世帯 or 30通 may stand persons that nobody has counted.
+    `feared`: the sum, where one of the figures is an upper bound.
     """
 
     least: int
     most: int | None
     words: str
     beside: str = ""
+    feared: int = 0
 
 
 def persons_of(quantities: Iterable[Quantity]) -> Persons | None:
     """本人の数 as the affected 名分 give it; None where there is none. 延べ and other units are no number of persons.
 
-    Persons counted under several names (児童, 保護者) may be the same ones: at least the most of them, at most all.
+    Only a form asks for the total. In a text, persons under several names (児童, 保護者) may be the same ones, and more
+    may stand behind another unit.
     """
     affected = [row for row in quantities if row.counted == Counted.AFFECTED]
-    rows = [row for row in affected if row.unit == PERSONS and not row.is_gross]
+    rows = person_rows(affected)
     if all(row.value is None for row in rows):
         return None
+    limits = [_most(row) for row in rows]
+    most = None if None in limits else sum(limit for limit in limits if limit is not None)
+    words = "、".join(count_words(row for row in affected if row.counts_persons))
+    feared = sum(row.value or 0 for row in rows) if any(row.certainty in UPPER_BOUNDS for row in rows) else 0
+    if all(row.is_breakdown is False for row in rows):
+        return Persons(sum(map(_least, rows)), most, words, feared=feared)
     by_name: dict[str, int] = {}
     for row in rows:
         by_name[row.of_what] = by_name.get(row.of_what, 0) + _least(row)
-    limits = [_most(row) for row in rows]
-    most = None if None in limits else sum(limit for limit in limits if limit is not None)
-    beside = "、".join(str(row) for row in affected if row not in rows)
-    return Persons(max(by_name.values()), most, "、".join(str(row) for row in rows), beside)
+    beside = "、".join(str(row) for row in affected if not row.counts_persons)
+    return Persons(max(by_name.values()), most, words, beside, feared)
 
 
 def _least(row: Quantity) -> int:
-    if row.value is None:
+    if row.value is None or row.certainty in UPPER_BOUNDS:
         return 0
     return row.value - row.value // _ABOUT if row.certainty == Certainty.ABOUT else row.value
 
@@ -66,7 +73,8 @@ def _least(row: Quantity) -> int:
 def _most(row: Quantity) -> int | None:
     if row.value is None or row.certainty == Certainty.AT_LEAST:
         return None
-    return row.value + row.value // _ABOUT if row.certainty == Certainty.ABOUT else row.value
+    is_rough = row.certainty in (Certainty.ABOUT, Certainty.AT_MOST_ABOUT)
+    return row.value + row.value // _ABOUT if is_rough else row.value
 
 
 def suggest(head: Head, incident: Incident, quantities: Sequence[Quantity]) -> Suggestion:
@@ -115,6 +123,8 @@ def _by_number(limit: int, persons: Persons | None) -> Suggestion:
         return Suggestion(DutyReply.UNKNOWN, "本人の数（名分）が未確認です。")
     if persons.least > limit:
         return Suggestion(DutyReply.YES, f"本人の数は{persons.words}です（{limit:,}人を超えます）。")
+    if persons.feared > limit:  # the heads cover what may have leaked (おそれ)
+        return Suggestion(DutyReply.YES, f"本人の数は{persons.words}です（{limit:,}人を超えるおそれがあります）。")
     if persons.beside:
         words = f"本人の数は{persons.words}ですが、ほかに{persons.beside}があります。"
         return Suggestion(DutyReply.UNKNOWN, f"{words}合計で{limit:,}人を超えるかどうかを確認してください。")

@@ -17,7 +17,7 @@ from exchange.lives import Faults
 from exchange.resources import OWN_NUMBERS
 from exchange.versioned import is_number
 from incidents import occurrence
-from incidents.cases.figures import of
+from incidents.cases.figures import listed, of
 from incidents.cases.sharing import Shared
 from incidents.importing.aftermath import Damage
 from incidents.importing.directory import Directory
@@ -225,7 +225,7 @@ class CaseBook:
             "departments": departments,
             "kind": name_key(row.kind.name) == name_key(case.kind.name),
             "cause": spelling_key(row.cause.text or "") == spelling_key(case.cause),
-            "figures": row.told.figures == [of(one) for one in case.counts],
+            "figures": listed(row.told.figures) == listed([of(one) for one in case.counts]),
         }
         # A similar text at another time is the same mistake made again.
         facts["text"] = facts["text"] and (facts["date"] or text == known)

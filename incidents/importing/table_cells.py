@@ -139,6 +139,8 @@ class ToldCell(TableCell):
         """
         facts, known = self.row_of(draft, TOLD).facts, draft.state.get("told")
         found = facts.told
+        if found is not None and known is not None:
+            found = _with_known_figures(found, known, plain(value))
         if found is not None and not found.figures:
             found = replace(
                 found, figures=known.figures if known else _uncounted([found.summary, *row.values()], draft)
@@ -223,6 +225,14 @@ def _uncounted(cells: Sequence[Any], draft: Any) -> list[figures.Figure]:
         draft.questions.append(Question(TOLD, words + advice, topic=words))
     draft.remarks.append(Remark(TOLD, words))
     return [figures.unknown()]
+
+
+def _with_known_figures(found: Told, known: Told, cell: str) -> Told:
+    """A cell that ends as it was exported keeps the stored rows, whose typed words the reader may not understand."""
+    exported = f"（{figures.listed(known.figures)}）"
+    if not known.figures or not cell.endswith(exported):
+        return found
+    return replace(found, summary=found.summary.removesuffix(exported), figures=known.figures)
 
 
 def _as_known(text: str, known: str) -> str:

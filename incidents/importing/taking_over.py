@@ -9,6 +9,7 @@ from exchange.lives import ACTION
 from history.bulk import create_all_as
 from history.writing import Actor
 from incidents.cases.figures import Figure
+from incidents.cases.services.items import count_item_change
 from incidents.cases.services.rows import count, name_departments
 from incidents.cases.sharing import Shared
 from incidents.models import CauseCertainty, Counted, Incident, IncidentDepartment, IncidentStatus, Quantity
@@ -78,7 +79,9 @@ def correct(
     A case that no department reported belongs to the first of its 所管, also after these were put right.
     """
     incident.check_lock(incident.lock)
-    before = present_facts(Incident.objects.get(pk=incident.pk)) if is_published(incident) else None
+    stored = Incident.objects.get(pk=incident.pk)
+    before = present_facts(stored) if is_published(incident) else None
+    count_item_change(incident, stored.data_items)
     shares = name_departments(incident, shared, actor, ACTION, reason)
     if not Incident.history.filter(id=incident.pk, action="report_incident").exists():
         incident.department = shares[0].department

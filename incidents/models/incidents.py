@@ -153,6 +153,7 @@ class Incident(CountedSaves, DepartmentScoped, TrackedModel, HasPage):
     data_items = models.TextField("個人情報の項目", blank=True, validators=[reason_text])
     # How often an item was added to `data_items`. Whoever was told at a lower count has not heard of them all.
     item_additions = models.PositiveIntegerField("項目を追加した回数", default=0, db_default=0, editable=False)
+    item_removals = models.PositiveIntegerField("項目を除いた回数", default=0, db_default=0, editable=False)
     has_special_care = models.BooleanField("要配慮個人情報", null=True, blank=True)  # null: not known yet
     has_my_number = models.BooleanField("特定個人情報", null=True, blank=True)
     risks_property = models.BooleanField("財産的被害のおそれ", null=True, blank=True)
@@ -220,7 +221,7 @@ class Incident(CountedSaves, DepartmentScoped, TrackedModel, HasPage):
     public_title = models.CharField("対外的な件名", max_length=150, blank=True)
     public_summary = models.TextField("公表する内容", blank=True, validators=[long_text])
     contact = models.TextField("問合せ先", blank=True, validators=[reason_text])
-    telephone = models.CharField("問合せ先の電話番号", max_length=40, blank=True)
+    telephone = models.CharField("問合せ先の電話番号", max_length=100, blank=True)
     warns_of_fraud = models.BooleanField("不審な電話等への注意喚起", null=True, blank=True)  # null: not chosen
     # False: `summary` came from a published table, or from a release that published it.
     has_private_note = models.BooleanField("報告の内容は内部用", default=False, editable=False)

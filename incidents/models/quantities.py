@@ -64,7 +64,7 @@ class Quantity(TrackedModel):
     of_what = models.CharField("対象", max_length=40, blank=True)
     # 延べ: one person may be counted more than once; such a figure is no number of persons.
     is_gross = models.BooleanField("延べ", default=False)
-    # Part of another row, so never added to it. Null: stored before that was asked (see `split_breakdown`).
+    # Part of another row, so never added to it. Null: read from a text that did not say (see `split_breakdown`).
     is_breakdown = models.BooleanField("内訳", null=True, blank=True)
     certainty = models.CharField("確度", max_length=8, choices=Certainty, default=Certainty.EXACT)
     position = models.PositiveSmallIntegerField("順", default=0)
@@ -112,7 +112,7 @@ def in_words(figure: Any) -> str:
     return f"{figure.of_what}{gross}{_qualified(figure.value, figure.certainty, figure.unit)}"
 
 
-def _qualified(value: int, certainty: str, unit: str = "") -> str:
+def _qualified(value: int, certainty: str, unit: str) -> str:
     if certainty == Certainty.AT_LEAST:
         return f"{value:,}{unit}以上"
     prefix = "" if certainty == Certainty.EXACT else Certainty(certainty).label
@@ -124,12 +124,21 @@ class Total(NamedTuple):
 
     value: int | None
     certainty: str
-    unit: str = PERSONS
+    is_rough_minimum: bool = False  # 以上, and one of its parts is 約
 
     @property
     def words(self) -> str:
-        """Return the sum as pages and papers print it: 「668名分」, 「最大約1,450名分」, 「人数不明」."""
-        return str(Quantity(value=self.value, certainty=self.certainty, unit=self.unit))
+        """Return a sum of persons as pages and papers print it: 「668名分」, 「最大約1,450名分」, 「人数不明」."""
+        return "人数不明" if self.value is None else self._with_unit(self.value, PERSONS)
+
+    @property
+    def number_words(self) -> str:
+        """Return the sum for a column whose heading has the unit."""
+        return str(Certainty.UNKNOWN.label) if self.value is None else self._with_unit(self.value, "")
+
+    def _with_unit(self, value: int, unit: str) -> str:
+        words = _qualified(value, self.certainty, unit)
+        return f"約{words}" if self.is_rough_minimum else words
 
     @property
     def is_upper_bound(self) -> bool:
@@ -153,7 +162,8 @@ def person_rows(quantities: Iterable[Quantity]) -> list[Quantity]:
 def split_breakdown(rows: Sequence[Quantity]) -> tuple[list[Quantity], list[Quantity]]:
     """Split the rows of one incident into those that count by themselves and those that are part of another.
 
-    Earlier releases stored no mark. There a breakdown begins with 「うち」, or adds up to the unnamed row before it.
+    A row from an import or an earlier release may have no mark. There a
+    breakdown begins with 「うち」, or adds up to the unnamed row before it.
     """
     unmarked = [row for row in rows if row.is_breakdown is None and row.counts_persons]
     implied = [row for row in unmarked[1:] if row.of_what.startswith(("うち", "内訳"))]
@@ -171,6 +181,8 @@ def count_words(quantities: Iterable[Quantity]) -> list[str]:
     For example ["668名分（対象者650名分、送付先に指定された方18名分）", "4通"].
     """
     rows = list(quantities)
+    if len(rows) == 1:  # a list asks for each of its rows
+        return [str(rows[0])]
     wholes, breakdown = split_breakdown(rows)
     persons = [row for row in wholes if row.counts_persons]
     if not persons:
@@ -186,17 +198,16 @@ def count_words(quantities: Iterable[Quantity]) -> list[str]:
 
 def _sum(rows: Sequence[Quantity]) -> Total:
     """Add rows of one unit. A sum is no surer than its parts."""
-    unit = rows[0].unit
     marks = {row.certainty for row in rows}
     if marks & {Certainty.AT_LEAST, Certainty.UNKNOWN}:
         # An upper bound adds nothing to a lower one.
         least = sum(row.value or 0 for row in rows if row.certainty not in UPPER_BOUNDS)
-        return Total(least, Certainty.AT_LEAST, unit) if least else Total(None, Certainty.UNKNOWN, unit)
+        return Total(least, Certainty.AT_LEAST, Certainty.ABOUT in marks) if least else Total(None, Certainty.UNKNOWN)
     value = sum(row.value or 0 for row in rows)
     is_rough = bool(marks & {Certainty.ABOUT, Certainty.AT_MOST_ABOUT})
     if marks & UPPER_BOUNDS:
-        return Total(value, Certainty.AT_MOST_ABOUT if is_rough else Certainty.AT_MOST, unit)
-    return Total(value, Certainty.ABOUT if is_rough else Certainty.EXACT, unit)
+        return Total(value, Certainty.AT_MOST_ABOUT if is_rough else Certainty.AT_MOST)
+    return Total(value, Certainty.ABOUT if is_rough else Certainty.EXACT)
 
 
 def total(quantities: Iterable[Quantity]) -> int:
@@ -212,22 +223,25 @@ def totals(quantities: Iterable[Quantity]) -> dict[str, int]:
 
     Raises MixedUnits for handled and affected ones together: 276 sheets and 36 persons are 312 of nothing.
     """
-    rows = list(quantities)
-    if len(counted := {row.counted for row in rows}) > 1:
-        raise MixedUnits(Counted(one).label for one in counted)
-    found: dict[str, int] = {}
-    for row in rows:
-        found[row.unit_words] = found.get(row.unit_words, 0) + (row.value or 0)
-    return found
+    return {unit: sum(row.value or 0 for row in rows) for unit, rows in _by_unit(quantities).items()}
 
 
 def totals_told(quantities: Iterable[Quantity]) -> dict[str, str]:
     """`totals` in words: 「約103」, 「103以上」 where one of the figures is so; a sum is no surer than its parts."""
+    return {unit: _sum(rows).number_words for unit, rows in _by_unit(quantities).items()}
+
+
+def _by_unit(quantities: Iterable[Quantity]) -> dict[str, list[Quantity]]:
+    """Group the rows of any number of incidents, without their breakdowns."""
     rows = list(quantities)
-    found = {}
-    for unit, value in totals(rows).items():
-        marks = {row.certainty for row in rows if row.unit_words == unit}
-        about = "約" if Certainty.ABOUT in marks else ""
-        least = "以上" if marks & {Certainty.AT_LEAST, Certainty.UNKNOWN} else ""
-        found[unit] = f"{about}{value:,}{least}" if value else str(Certainty.UNKNOWN.label)
+    if len(counted := {row.counted for row in rows}) > 1:
+        raise MixedUnits(Counted(one).label for one in counted)
+    by_incident: dict[int | None, list[Quantity]] = {}
+    for row in rows:
+        by_incident.setdefault(row.incident_id, []).append(row)
+    found: dict[str, list[Quantity]] = {}
+    for own in by_incident.values():
+        wholes, _breakdown = split_breakdown(own)
+        for row in wholes:
+            found.setdefault(PERSONS if row.counts_persons else row.unit_words, []).append(row)
     return found

@@ -6,7 +6,7 @@ a page (`flowed`).
 """
 
 from collections import Counter
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Collection, Mapping, Sequence
 from dataclasses import replace
 from datetime import date
 from itertools import pairwise, zip_longest
@@ -21,6 +21,7 @@ from history.facts import ChangedFact
 from incidents import occurrence
 from incidents.ditto import DITTO, contract
 from incidents.models import ActorKind, Incident, Publication, YearlyTable
+from incidents.models.quantities import PERSONS, Certainty, count_words, total_persons
 from incidents.publication import yearly
 from incidents.publication.publishing import public_words
 from incidents.publication.wording import public_cause
@@ -53,10 +54,12 @@ def as_it_stands(table: YearlyTable, lines: Sequence[yearly.Line] | None = None)
     found = yearly.lines(table.fiscal_year) if lines is None else lines
     # A table that was issued without ごろ and （推定） keeps its wording, so that only changed facts outdate it.
     marks_doubts = table.printed is None or table.printed.get("marks_doubts", False)
+    issued = table.printed["rows"] if table.printed else ()
+    unsummed = {tuple(row["figures"]) for row in issued if "quantities" not in row}
     return {
         "year": fiscal_year.label(table.fiscal_year),
         "breaks": table.break_numbers,
-        "rows": [row_of(line, marks_doubts=marks_doubts) for line in found],
+        "rows": [row_of(line, marks_doubts=marks_doubts, unsummed=unsummed) for line in found],
         **({"marks_doubts": True} if marks_doubts else {}),
         **({"repeats_kind": True} if table.fiscal_year > _LAST_ON_PAPER else {}),
     }
@@ -73,8 +76,13 @@ def _in_words(row: Mapping[str, Any] | None) -> str:
     return "／".join(filter(None, cells))
 
 
-def row_of(line: yearly.Line, *, marks_doubts: bool = True) -> dict[str, Any]:
-    """One row of the table as texts, in the words for the public; of a case kept back only that there is one."""
+def row_of(
+    line: yearly.Line, *, marks_doubts: bool = True, unsummed: Collection[tuple[str, ...]] = ()
+) -> dict[str, Any]:
+    """One row of the table as texts, in the words for the public; of a case kept back only that there is one.
+
+    Figures that were issued `unsummed` keep their wording, so that only changed facts outdate a table.
+    """
     incident = line.incident
     told = {"number": line.number, "kind": incident.kind.name}
     if incident.publication == Publication.WITHHELD:
@@ -90,10 +98,30 @@ def row_of(line: yearly.Line, *, marks_doubts: bool = True) -> dict[str, Any]:
         "month": month,
         "actor": actor_words(incident),
         "summary": public_words(incident),
-        "figures": [str(one) for one in line.quantities],
+        **_figures_of(line, unsummed),
         "cause": cause,
         "departments": list(line.departments),
     }
+
+
+def _figures_of(line: yearly.Line, unsummed: Collection[tuple[str, ...]]) -> dict[str, Any]:
+    """Return the figures in words, and as the data of the annual report."""
+    one_by_one = [str(row) for row in line.quantities]
+    if tuple(one_by_one) in unsummed:
+        return {"figures": one_by_one}
+    total = total_persons(line.quantities)
+    data = []
+    for row in line.quantities:
+        if not row.counts_persons:
+            data.append(_figure_data(row.value, row.unit_words, row.certainty))
+        elif total is not None:
+            data.append(_figure_data(total.value, PERSONS, total.certainty))
+            total = None
+    return {"figures": count_words(line.quantities), "quantities": data}
+
+
+def _figure_data(value: int | None, unit: str, certainty: str) -> dict[str, Any]:
+    return {"value": value, "unit": unit, "certainty": str(Certainty(certainty).label)}
 
 
 def _qualifier(incident: Incident) -> str:

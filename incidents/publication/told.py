@@ -60,7 +60,7 @@ def written(told: Told) -> str:
         by = f"（{ActorKind(told.actor).label}（{told.actor_note}））"
     elif told.actor != ActorKind.WARD:
         by = f"（{ActorKind(told.actor).label}）"
-    counted = "、".join(figures.words(one) for one in told.figures)
+    counted = figures.listed(told.figures)
     day = occurrence.display(told.occurred_on) if occurrence.is_unknown(told.occurred_on) else told.occurred_on.text
     if lacks_era(day.removeprefix(_ERA)):
         day = day.removeprefix(_ERA)

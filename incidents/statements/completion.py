@@ -2,6 +2,7 @@
 
 import re
 from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import dataclass
 from datetime import date
 from itertools import takewhile
 from uuid import UUID
@@ -36,6 +37,14 @@ from printing.prose.filling import has_blank, letters
 # By the key of a section, the column of the incident that it prints.
 COLUMNS = {"cause": "cause", "data_items": "data_items", "finder": "finder", "media": "media", "other": "remarks"}
 EVENTS, MEASURES = ("events", "course"), ("measures", "after")
+
+
+@dataclass(frozen=True)
+class Counts:
+    """The figures that were entered into a draft. `handled` None: they stay as they are."""
+
+    affected: Sequence[figures.Figure]
+    handled: Sequence[figures.Figure] | None = None
 
 
 def unknown_facts(statement: Statement) -> set[str]:
@@ -121,10 +130,13 @@ def complete_statement(
     events: Sequence[Line] = (),
     measures_due_on: date | None = None,
     follow_ups: Mapping[str, date | None] | None = None,
+    counts: Counts | None = None,
+    item_change: str = "",
 ) -> Statement:
     """`edit_statement` for the sections in `texts`, by key; then the draft takes the present facts.
 
     `secondary_damage` is the case's choice, `values` are other columns of it, and `events` are added to its timeline.
+    `counts` are the figures that it lacked, and `item_change` is as `edit_incident` takes it.
     """
     rules.require(actor, "complete_statement", statement.incident)
     headings = {section.key: section.heading for section in sections_to_edit(statement)}
@@ -142,7 +154,15 @@ def complete_statement(
         follow_ups=follow_ups,
     )
     row = store_facts(
-        row, texts, on=on, actor=actor, secondary_damage=secondary_damage, values=values, due_on=measures_due_on
+        row,
+        texts,
+        on=on,
+        actor=actor,
+        secondary_damage=secondary_damage,
+        values=values,
+        due_on=measures_due_on,
+        counts=counts,
+        item_change=item_change,
     )
     if events:
         edit_timeline(row.incident, lines=events, actor=actor, is_public=row.kind in FOR_OUTSIDE)
@@ -197,6 +217,8 @@ def store_facts(
     secondary_damage: str = "",
     values: Mapping[str, object] | None = None,
     due_on: date | None = None,
+    counts: Counts | None = None,
+    item_change: str = "",
 ) -> Statement:
     """In the transaction that saved `texts` into the draft: the case takes what it lacks, and the draft its wording."""
     incident = row.incident = Incident.objects.select_for_update().get(pk=row.incident_id)
@@ -205,12 +227,16 @@ def store_facts(
     columns = {**(values or {}), **columns_of(facts, secondary_damage)}
     if "discovered" in facts:
         columns["noticed_on"] = _noticed_on(incident, facts["discovered"], on)
-    if columns or "persons" in facts:
+    if "persons" in facts:  # as a program sends it
+        counts = Counts(_figures(facts["persons"]))
+    if columns or counts:
         try:
             incident = edit_incident(
                 incident,
                 values=columns,
-                figures=_figures(facts["persons"]) if "persons" in facts else _affected(incident),
+                figures=counts.affected if counts else _affected(incident),
+                handled=counts.handled if counts else None,
+                item_change=item_change,
                 departments=None,
                 lock=incident.lock,
                 on=on,
@@ -223,16 +249,22 @@ def store_facts(
                 raise ValidationError({"text_discovered": refusal.messages}) from refusal
             raise
         require_known(incident, row.paper_day)
-    for key, text in facts.items():
-        if key in EVENTS:
-            edit_timeline(incident, lines=event_lines(text, incident), actor=actor, is_public=row.kind in FOR_OUTSIDE)
-        for line in measure_lines(text) if key in MEASURES else ():
-            edit_measures(incident, values={"text": line, "due_on": due_on}, on=on, actor=actor)
-    for key in facts:
+    _store_lines(incident, facts, is_public=row.kind in FOR_OUTSIDE, due_on=due_on, on=on, actor=actor)
+    for key in dict.fromkeys([*facts, "persons"] if counts else facts):
         row = redraft_section(row, key=key, actor=actor)
-    if facts or columns:
+    if facts or columns or counts:
         side_effects.report(f"事故「{incident}」")
     return row
+
+
+def _store_lines(
+    incident: Incident, facts: Mapping[str, str], *, is_public: bool, due_on: date | None, on: date, actor: Actor
+) -> None:
+    for key, text in facts.items():
+        if key in EVENTS:
+            edit_timeline(incident, lines=event_lines(text, incident), actor=actor, is_public=is_public)
+        for line in measure_lines(text) if key in MEASURES else ():
+            edit_measures(incident, values={"text": line, "due_on": due_on}, on=on, actor=actor)
 
 
 def measure_lines(text: str) -> list[str]:
@@ -244,7 +276,9 @@ def measure_lines(text: str) -> list[str]:
 def unlisted_measures(sections: Iterable[StatementSection]) -> list[str]:
     """Lines typed among a paper's measures that its incidents do not hold. Only a person can tell a rewording."""
     found = []
-    for row in (one for one in sections if one.key in MEASURES and not (one.is_removed or one.follow_up_on)):
+    for row in (one for one in sections if not (one.is_removed or one.follow_up_on)):
+        if row.key.partition("-")[0] not in MEASURES:  # a joint release numbers its sections
+            continue
         if typed := [line for line in measure_lines(row.text) if line not in measure_lines(row.drafted)]:
             known = {letters(one.text) for one in Measure.objects.filter(incident__in=incidents_of(row.statement))}
             found += [line for line in typed if completeness.states_a_fact(line) and letters(line) not in known]

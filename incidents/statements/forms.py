@@ -12,7 +12,9 @@ from common.validators import long_text, reason_text
 from common.values.dates import Side
 from common.wareki import format_date
 from dispatches.forms import LATER
+from incidents.cases.forms.counts import CountForm
 from incidents.cases.forms.facts import NOT_KNOWN
+from incidents.cases.forms.items import ANSWER, MARKER, ItemsForm
 from incidents.ditto import is_ditto
 from incidents.duties import owed_laws
 from incidents.duties.forms.tellings import MOST_PERSONS
@@ -28,7 +30,7 @@ from incidents.models import (
     StatementSection,
     Style,
 )
-from incidents.publication.publishing import PUBLISHING
+from incidents.publication.publishing import PUBLISHING, names_in
 from incidents.publication.services.publishing import is_published
 from incidents.statements.checks import has_letterhead, sections_to_edit
 from incidents.statements.completeness import UNHEADED, is_named_gap, missing_parts, states_a_fact
@@ -36,6 +38,7 @@ from incidents.statements.completion import (
     COLUMNS,
     EVENTS,
     MEASURES,
+    Counts,
     answered_since,
     event_lines,
     measure_lines,
@@ -73,7 +76,6 @@ _EVENTS_HELP = "1行に「日付 時刻 内容」。例：12月3日 午前10時 
 _FACT_HELP = {
     **dict.fromkeys(MEASURES, "1行に1つ入力します。"),
     **dict.fromkeys(EVENTS, _EVENTS_HELP),
-    "persons": "「150名分」のように、数と単位を入力します。",
 }
 _SHORT = {"basis", "report_type", "reporter", "heads", "occurred", "discovered", "finder", "contractor", "media"}
 _BLANK = re.compile(rf"(\S+)　{TO_FILL}")
@@ -183,7 +185,7 @@ def _has_labelled_blanks(section: StatementSection) -> bool:
     return bool(section.heading and blanks) and all(map(_BLANK.fullmatch, blanks))
 
 
-class CompleteStatementForm(OpenItemsForm):
+class CompleteStatementForm(ItemsForm, CountForm, OpenItemsForm):
     """必要事項の入力: what a draft, saved or not, still lacks. What may stay unknown, or is known, is folded away."""
 
     number = forms.CharField(label="文書番号", max_length=40, required=False)
@@ -209,12 +211,14 @@ class CompleteStatementForm(OpenItemsForm):
         if "text_other" in self.needed and not self.initial.get("text_other"):
             self.initial["text_other"] = "なし"
         first.add("measures_due_on" if first & {f"text_{key}" for key in MEASURES} else "")
-        folded = tuple(name for name in self.fields if name not in first | self.needed)
+        folded = tuple(name for name in self.fields if name not in {*first, *self.needed, *self.count_names[1:]})
         known = self._offer_account({section.key for section in sections})
+        self.ask_item_change(statement.incident, "fact_data_items")
         is_withdrawal = statement.incident.status == IncidentStatus.CANCELLED
         if not is_withdrawal or DAY in self.data or any(row.follow_up_on for row in sections):
             self.ask_open_items(statement.kind, sections)
-        answered = [row.key for row in sections if not (row.follow_up_on or f"text_{row.key}" in self.fields)]
+        asked = {name.removeprefix("text_") for name in self.fields if name.startswith("text_") or name == "persons"}
+        answered = [row.key for row in sections if not (row.follow_up_on or row.key in asked)]
         self.SECTIONS = (
             ("調査中の項目（判明している場合に入力）", folded),
             ("入力済みの内容の変更、経緯の追加", known),
@@ -228,9 +232,14 @@ class CompleteStatementForm(OpenItemsForm):
         for section in self._still_to_ask(sections):
             key, is_fact = section.key, section.key in facts
             is_open = section.text in PENDING.values() or (key in EVENTS and is_fact and not section.text)
-            if _has_labelled_blanks(section):
+            is_asked = f"text_{key}" in self.needed or is_open or section.follow_up_on
+            if is_asked and key == "persons" and is_fact and "text_persons" not in self.data:
+                self._ask_persons()
+                if section.follow_up_on or statement.kind != StatementKind.PROMPT:
+                    first.add("persons")
+            elif _has_labelled_blanks(section):
                 self._ask_blanks(section, actor)
-            elif f"text_{key}" in self.needed or is_open or section.follow_up_on:
+            elif is_asked:
                 self._ask(section, is_fact=is_fact)
             if key in EVENTS or section.follow_up_on or (is_fact and statement.kind != StatementKind.PROMPT):
                 first.add(f"text_{key}")
@@ -239,6 +248,15 @@ class CompleteStatementForm(OpenItemsForm):
             if is_headed and key == "contact" and (statement.law or not statement.incident.contact):
                 first.add(self._offer_contact(section))
         return first
+
+    def _ask_persons(self) -> None:
+        """The count goes to the incident as a number, and the paper prints it from there."""
+        incident = self.statement.incident
+        self.ask_counts(incident.quantities.filter(is_removed=False))
+        if "text_persons" in self.needed:
+            self.needed = self.needed - {"text_persons"} | {"persons"}
+        if is_published(incident):
+            self.fields["persons"].help_text += "公表内容の訂正が必要になります。"
 
     def _still_to_ask(self, sections: list[StatementSection]) -> list[StatementSection]:
         """Leave out the gaps that the case has filled since, unless an answer to one was sent all the same."""
@@ -257,6 +275,8 @@ class CompleteStatementForm(OpenItemsForm):
         if "text_secondary_damage" not in self.fields:
             columns += ["secondary_damage", "secondary_damage_note"]
         folded = [f"fact_{name}" for name in columns]
+        if "data_items" in columns:
+            folded.insert(folded.index("fact_data_items") + 1, ANSWER)
         if self.statement.law and (incident.has_private_note or incident.public_summary):
             columns.append("summary")  # in view: only the Commission reads the department's own words
         for name in ("recovery", "recovery_note", *columns):
@@ -279,6 +299,9 @@ class CompleteStatementForm(OpenItemsForm):
     def clean(self) -> dict[str, Any]:
         """An unreadable line of the course of events, and measures without a day. A released POST sends no day."""
         given = super().clean()
+        names = [name for figure in given.get("quantities", ()) for name in names_in(figure.of_what)]
+        if names and self.statement.incident.publication in PUBLISHING:
+            self.add_error("persons", f"「{names[0]}」は名前のようです。除くか、「事故を編集」で入力してください。")
         if "measures_due_on" in self.data and "measures_due_on" in given and not given.get("open_measures"):
             typed = "\n".join(self.cleaned_data.get(f"text_{key}", "") for key in MEASURES)
             day, occurred_on = self.cleaned_data["measures_due_on"], self.statement.incident.occurred_on.start
@@ -375,7 +398,10 @@ class CompleteStatementForm(OpenItemsForm):
 
     def arguments(self) -> dict[str, Any]:
         """The service's arguments; what was not sent at all stays as it is."""
-        given = {name: value for name, value in self.cleaned_data.items() if name in self.data}
+        apart = {*self.count_names, "quantities", "handled", MARKER}
+        given = {name: value for name, value in self.cleaned_data.items() if name in self.data and name not in apart}
+        if set(self.count_names) & set(self.changed_data) and "persons" in self.data:
+            given["counts"] = Counts(self.cleaned_data["quantities"], self.cleaned_data["handled"])
         texts = {name.removeprefix("text_"): clean(given.pop(name)) for name in list(given) if name.startswith("text_")}
         for key, lines in self.templates.items():
             filled = [given.pop(f"blank_{key}_{place}", "") or TO_FILL for place in range(len(lines))]

@@ -21,7 +21,7 @@ def day(ago):
     return format_date(timezone.localdate() - timedelta(days=ago))
 
 
-def report(page, figures):
+def report(page, persons):
     """A department's report, from its first page to the page of the case."""
     page.goto("/incidents/")
     page.get_by_role("link", name="事故を報告").click()
@@ -31,7 +31,7 @@ def report(page, figures):
     field(page, "発覚日").fill(day(2))
     page.locator("[name=actor]").select_option("ward")
     field(page, "内容").fill(SUMMARY)
-    field(page, "件数・人数").fill(figures)
+    field(page, "対象の人数").fill(persons)
     page.get_by_role("button", name="報告", exact=True).click()
     expect(heading(page)).to_have_text(TITLE)
 
@@ -120,7 +120,7 @@ def issue(page):
 @pytest.mark.sweep
 def test_a_mail_to_100_persons_owes_nothing_under_head_4_and_is_closed(ward):
     clerk, office = ward.window("suishin-tanto"), ward.window("kokai-tanto")
-    report(clerk, "100名分")
+    report(clerk, "100")
     expect(clerk.locator("main .btn-p")).to_have_text("経緯を入力")
     take_over(office)
     answer(office, "100")

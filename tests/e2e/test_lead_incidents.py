@@ -33,7 +33,7 @@ def report(walk):
     field(page, "発生日").fill(format_date(today - timedelta(days=1)))
     field(page, "発覚日").fill(format_date(today))
     field(page, "内容").fill(NOTE)
-    field(page, "件数・人数").fill("150名分")
+    field(page, "対象の人数").fill("150")
     field(page, "個人情報の項目").fill("氏名、住所、税額")
     for label in ("要配慮個人情報", "特定個人情報", "財産的被害のおそれ", "不正の目的のおそれ"):
         field(page, label).select_option("no")

@@ -60,7 +60,7 @@ def test_the_report_asks_for_little_and_folds_the_rest_away():
     assert needed == ["title", "department", "kind", "occurred_on", "noticed_on", "actor", "summary"]
     assert not any(section.is_open for section in form.sections)
     shown = [field.name for field in form.first_fields] + [one.name for part in form.sections for one in part.fields]
-    assert sorted(shown) == sorted(field.name for field in form.visible_fields())
+    assert sorted([*shown, *form.count_names[1:]]) == sorted(field.name for field in form.visible_fields())
 
 
 def test_a_folded_section_in_which_something_is_wrong_is_open():

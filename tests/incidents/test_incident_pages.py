@@ -173,7 +173,8 @@ def test_whoever_saves_second_sees_the_departments_and_figures_of_the_first(offi
     told = {one.label: (one.before, one.after) for one in refused.context["differences"]}
     assert told == {
         "所管": ("国保年金課\n福祉部管理課", "国保年金課"),
-        "件数・人数": ("約36名分", "2名分"),
+        "対象の人数": ("36", "2"),
+        "人数の確度": ("約", "確定"),
         "発生元": ("区直営", "委託事業者"),
     }
 

@@ -45,8 +45,9 @@ def test_a_second_organ_gets_its_own_incident_with_its_own_clock_and_papers(offi
     sent(first, StatementKind.PROMPT, date(2024, 5, 13), law="act")
     schools()
     desk = DeskUser(officer).visit(first).click("人数、項目または原因が変わった")
-    desk.click("保存", status=422, departments="収納課、学務課", quantities="2400名分")
-    desk.click("別の事故として登録").click("別の事故として登録", status=422, quantities="400世帯")
+    desk.click("保存", status=422, departments="収納課、学務課", persons="2400")
+    households = {"count_1_kind": "other", "count_1_value": "400", "count_1_unit": "世帯"}
+    desk.click("別の事故として登録").click("別の事故として登録", status=422, **households)
     desk.click("別の事故として登録", noticed_on="R6.5.20")
     desk.click("この判定で確定", **{"has_*": "no", "risks_property": "no", "reply_rule43-4": "yes"})
 

@@ -13,6 +13,8 @@ from common.wareki import PartialDate, Precision
 from incidents.cases import figures, sharing
 from incidents.cases.forms.contractors import ask_company
 from incidents.cases.forms.facts import OPEN_QUESTIONS, IncidentForm, day_box
+from incidents.cases.forms.first_contact import FirstContactForm
+from incidents.cases.forms.items import ANSWER, ItemsForm
 from incidents.cases.organs import added_from_other_organ, organ_of
 from incidents.cases.services.reporting import EDITABLE
 from incidents.models import ActorKind, Counted, Incident
@@ -34,16 +36,16 @@ def _check_contract(contract: object, actor: str | None) -> None:
         raise forms.ValidationError(_WHOSE.format(ActorKind(actor).label))
 
 
-class ReportIncidentForm(IncidentForm):
+class ReportIncidentForm(FirstContactForm, IncidentForm):
     """事故の報告: what decides whether a 速報 is owed comes first; whoever knows more unfolds the rest."""
 
     SECTIONS = (
         (
             "詳細（判明している場合に入力）",
             (
-                "handled", "channel", *HARMS, "recipient", "recovery", "secondary_damage",
-                "secondary_damage_note", "identifiability", "is_encrypted", "loss_record_kept", "cause_code", "cause",
-                "cause_certainty", "actor_note", "partner", "activity", "provision", "personal_file",
+                *HARMS, "secondary_damage", "secondary_damage_note", "identifiability", "is_encrypted",
+                "loss_record_kept", "cause_code", "cause_certainty", "actor_note", "partner", "activity",
+                "provision", "personal_file",
             ),
         ),
     )  # fmt: skip
@@ -54,11 +56,14 @@ class ReportIncidentForm(IncidentForm):
     asks_noticed_on = forms.CharField(widget=forms.HiddenInput, required=False, initial="1")
     field_order = (
         "title", "department", "kind", "occurred_on", "noticed_on", "actor", "outsourcing", "department_knew_on",
-        "summary", "quantities", "data_items",
+        "summary", "persons", "data_items", "has_special_care", "has_my_number", "risks_property", "is_wrongful",
+        "payment_means", "channel", "recipient", "cause", "recovery", "recovery_note", "persons_told", "told_means",
+        "told_on", "told_persons",
     )  # fmt: skip
 
     def __init__(self, *args: Any, actor: User, may_accept: bool = False, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
+        self.ask_counts()
         if may_accept:
             self.fields["accept"] = forms.BooleanField(label="報告と同時に受け付ける", required=False, initial=True)
         sections = Department.objects.sections().as_of(timezone.localdate()).select_related("parent")
@@ -88,10 +93,11 @@ class ReportIncidentForm(IncidentForm):
             "handled": given["handled"],
             "token": given["token"],
             "accept": given.get("accept", False),
+            "telling": self.telling(),
         }
 
 
-class EditIncidentForm(IncidentForm):
+class EditIncidentForm(ItemsForm, IncidentForm):
     """事故の編集; the office names all departments, and when it knew and reported."""
 
     opens_all = True
@@ -108,9 +114,6 @@ class EditIncidentForm(IncidentForm):
     is_one_holder = forms.BooleanField(
         label="追加する課の実施機関の保有個人情報は、対象に含まれない", required=False, widget=forms.HiddenInput
     )
-    recovery_note = text_box(
-        "回収・削除の経過", 2, required=False, help_text="本人への通知とプレスリリースにも記載します。"
-    )
     finder = text_box("発見者", 2, required=False)
     media = text_box("媒体", 2, required=False)
     remarks = text_box("その他参考となる事項", 2, required=False, validators=[long_text])
@@ -125,13 +128,16 @@ class EditIncidentForm(IncidentForm):
     lock = forms.IntegerField(widget=forms.HiddenInput)
     field_order = (
         "title", "kind", "actor", "departments", "is_one_holder", "occurred_on", "noticed_on", "department_knew_on",
-        "office_knew_on", "reported_on",
+        "office_knew_on", "reported_on", "summary", "persons",
     )  # fmt: skip
 
     def __init__(self, *args: Any, for_office: bool, incident: Incident, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
         self.incident = incident
         self.other_department: Department | None = None
+        self.ask_counts(incident.quantities.filter(is_removed=False))
+        self.order_fields(self.field_order)
+        self.ask_item_change(incident, "data_items")
         ask(self.fields["departments"], required=False)
         self.fields["outsourcing"].offer(OutsourcingVersion.owned_by([incident.department_id]))
         ask_company(self, incident)
@@ -150,12 +156,7 @@ class EditIncidentForm(IncidentForm):
         words = {True: "yes", False: "no", None: ""}
         for name in OPEN_QUESTIONS:
             shown[name] = words[shown[name]]
-        counted = list(incident.quantities.filter(is_removed=False))
-        return shown | {
-            "quantities": figures.written(one for one in counted if one.counted == Counted.AFFECTED),
-            "handled": figures.written(one for one in counted if one.counted == Counted.HANDLED),
-            "departments": sharing.written(incident.departments.filter(is_removed=False)),
-        }
+        return shown | {"departments": sharing.written(incident.departments.filter(is_removed=False))}
 
     def clean_outsourcing(self) -> Any:
         """A stored pair stays, and so does that of a released POST, which has no `recovery_note`."""
@@ -195,6 +196,7 @@ class EditIncidentForm(IncidentForm):
             "departments": given.get("departments"),
             "reason": given.get("reason", ""),
             "names_checked": given.get("names_checked", False),
+            "item_change": given.get(ANSWER, ""),
             "lock": given["lock"],
         }
 
@@ -207,6 +209,11 @@ class LackingFactsForm(EditIncidentForm):
     def __init__(self, *args: Any, asked: Collection[str], incident: Incident, **kwargs: Any) -> None:
         super().__init__(*args, incident=incident, **kwargs)
         kept = {*asked, "lock", "names_checked", "reason"}
+        if "quantities" in asked:
+            kept.update(self.count_names)
+            self.needed = self.needed | {"persons"}
+        else:
+            self.count_names = ()
         self.fields = {name: field for name, field in self.fields.items() if name in kept}
         self.optional_notes = self.optional_notes | dict.fromkeys(OPEN_QUESTIONS, "")
         for name in self.fields.keys() & set(asked):
@@ -214,6 +221,12 @@ class LackingFactsForm(EditIncidentForm):
                 self.fields[name].widget = forms.RadioSelect(choices=self.fields[name].widget.choices)
             else:
                 self.fields[name].required = True
+
+    def clean(self) -> dict[str, Any]:
+        super().clean()
+        if self.cleaned_data.get("quantities") == [] and not self.errors.keys() & set(self.count_names):
+            self.add_error("persons", "対象の人数を入力してください。分からない場合は「不明」を選択します。")
+        return self.cleaned_data
 
     def clean_noticed_on(self) -> PartialDate:
         """Deadlines are counted from a day."""
@@ -226,5 +239,6 @@ class LackingFactsForm(EditIncidentForm):
         """The service's arguments; what is not asked stays as it is."""
         counts = self.incident.quantities.filter(is_removed=False, counted=Counted.AFFECTED)
         self.cleaned_data.setdefault("quantities", [figures.of(row) for row in counts])
-        self.cleaned_data["handled"] = None
+        if "persons" not in self.fields or "persons" not in self.data:
+            self.cleaned_data["handled"] = None
         return super().arguments()

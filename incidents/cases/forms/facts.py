@@ -13,7 +13,7 @@ from common.validators import long_text
 from common.values.dates import Around
 from common.wareki import PartialDate, Precision, era_of
 from incidents import occurrence
-from incidents.cases import figures
+from incidents.cases.forms.counts import CountForm
 from incidents.cases.forms.registered import registered_fields
 from incidents.cases.services.reporting import EDITABLE
 from incidents.models import (
@@ -27,14 +27,15 @@ from incidents.models import (
     Recovery,
     SecondaryDamage,
 )
-from incidents.models.choices import Harm
+from incidents.models.choices import Harm, PaymentMeans
 from incidents.models.incidents import HARMS
 from incidents.publication import told
 from organization.module_fields import hide_links
-from web.forms import ECHO, CaseForm, text_box
+from web.forms import ECHO, text_box
 
 NOT_KNOWN = ("", "（未確認）")
 ACCOUNT_TEXTS = ("recovery_note", "finder", "media", "remarks")  # first asked while a paper is written
+_ASKED_LATER = ("risks_property", "is_wrongful", *HARMS, *ACCOUNT_TEXTS, "payment_means")  # older clients omit them
 _KNOWN = {"": None, "yes": True, "no": False}
 # What may be true, false or not known yet, and how one says each.
 OPEN_QUESTIONS = {
@@ -87,7 +88,7 @@ def choice(label: str, choices: type, **options: Any) -> forms.ChoiceField:
     return forms.ChoiceField(label=label, choices=[NOT_KNOWN, *choices.choices], required=False, **options)  # type: ignore[attr-defined]
 
 
-class IncidentForm(CaseForm):
+class IncidentForm(CountForm):
     """事故: what a department knows in the first minutes, and behind it what is found out later."""
 
     SECTIONS = (
@@ -96,8 +97,8 @@ class IncidentForm(CaseForm):
         (
             "個人情報",
             (
-                "data_items", "identifiability", "has_special_care", "has_my_number", "risks_property", "is_wrongful",
-                "is_encrypted", "loss_record_kept",
+                "data_items", "item_change", "identifiability", "has_special_care", "has_my_number", "risks_property",
+                "payment_means", "is_wrongful", "is_encrypted", "loss_record_kept",
             ),
         ),
         ("原因", ("cause_code", "cause", "cause_certainty")),
@@ -127,22 +128,19 @@ class IncidentForm(CaseForm):
         validators=[long_text],
         help_text="日時、場所、対象、漏えい先を入力します。氏名は入力しないでください。",
     )
-    quantities = text_box(
-        "件数・人数",
-        2,
-        required=False,
-        help_text="対象の数と単位。例：2名分、約100件、8世帯11名分、延べ120名分、2箱、件数不明",
-    )
-    handled = text_box("取扱数", 2, required=False, help_text="件数・人数と異なる場合。例：提出されたリーフレット276件")
     channel = choice("発生経路", Channel)
     leakage = choice("漏えい", Harm, help_text="外部に流出した、または閲覧された")
     loss = choice("滅失", Harm, help_text="誤廃棄、紛失などで、内容が失われた")
     damage = choice("毀損", Harm, help_text="改ざん、暗号化などで、利用できなくなった")
     recipient = choice("漏えい先", Recipient)
     recovery = choice("回収の状況", Recovery)
+    recovery_note = text_box(
+        "回収・削除の経過", 2, required=False, help_text="本人への通知とプレスリリースにも記載します。"
+    )
     secondary_damage = choice("二次被害", SecondaryDamage)
     secondary_damage_note = text_box("二次被害の内容", 2, required=False)
     data_items = text_box("個人情報の項目", 2, required=False, help_text="例：氏名、住所")
+    payment_means = choice("悪用のおそれがある支払手段", PaymentMeans, help_text="本人への注意喚起に記載します。")
     identifiability = choice("本人の識別", Identifiability)
     cause_code = forms.ModelChoiceField(
         label="原因の分類", queryset=CauseCode.objects.none(), required=False, empty_label=NOT_KNOWN[1]
@@ -172,24 +170,9 @@ class IncidentForm(CaseForm):
             standing = Q(pk__in=model.objects.as_of(today)) | Q(pk=getattr(self.initial.get(name), "pk", None))
             self.fields[name].queryset = model.objects.filter(standing)
 
-    def clean_quantities(self) -> list[figures.Figure]:
-        """The figures as read."""
-        return self._figures("quantities")
-
-    def clean_handled(self) -> list[figures.Figure]:
-        """The figures as read."""
-        return self._figures("handled")
-
-    def _figures(self, name: str) -> list[figures.Figure]:
-        try:
-            return figures.read_whole(self.cleaned_data[name], self.initial.get(name, ""))
-        except ValueError as refusal:
-            raise forms.ValidationError(str(refusal)) from None
-
     def values(self) -> dict[str, Any]:
         """What a service takes of EDITABLE."""
         given = {name: value for name, value in self.cleaned_data.items() if name in EDITABLE}
-        later = ("risks_property", "is_wrongful", *HARMS, *ACCOUNT_TEXTS)  # an older client does not send them
-        unsent = [name for name in later if name not in self.data]
+        unsent = [name for name in _ASKED_LATER if name not in self.data]
         given |= {name: _KNOWN[given[name]] for name in OPEN_QUESTIONS if name in given}
         return {name: value for name, value in given.items() if name not in unsent}

@@ -46,7 +46,7 @@ class RelatedIncidentForm(ReportIncidentForm):
     def __init__(self, *args: Any, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
         self.fields["noticed_on"].help_text = "この実施機関の情報も対象であると分かった日。元の事故とは別に起算します。"
-        self.fields["quantities"].help_text = "この実施機関の分だけを入力します。例：400世帯、620名分、件数不明"
+        self.fields["persons"].help_text = "この実施機関の分だけを入力します。"
 
     @staticmethod
     def of(first: Incident) -> dict[str, Any]:

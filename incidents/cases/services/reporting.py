@@ -18,10 +18,12 @@ from incidents.audiences.updates import cancellation_updates, paper_updates
 from incidents.cases.alerts import alert_it, alert_office
 from incidents.cases.contractors import contract_of, require_one_company
 from incidents.cases.figures import Figure
+from incidents.cases.services.items import count_item_change
 from incidents.cases.services.measures import edit_measures
 from incidents.cases.services.receipts import save_numbered
 from incidents.cases.services.rows import count, locked, name_departments
 from incidents.cases.sharing import Shared
+from incidents.duties.services.tellings import edit_tellings
 from incidents.duties.standing import duties_of
 from incidents.models import Counted, Incident, IncidentStatus, SpreadStatus
 from incidents.publication.corrections import differences, keep_published, outdated_words, present_facts
@@ -39,7 +41,7 @@ EDITABLE = (
     "data_items", "has_special_care", "has_my_number", "is_encrypted", "identifiability", "loss_record_kept",
     "recovery", "secondary_damage", "secondary_damage_note", "activity", "personal_file", "outsourcing", "provision",
     "risks_property", "is_wrongful", "leakage", "loss", "damage", "recovery_note", "finder", "media", "remarks",
-    "contact", "contract_version",
+    "contact", "contract_version", "telephone", "payment_means", "warns_of_fraud",
 )  # fmt: skip
 
 
@@ -77,11 +79,13 @@ def report_incident(
     handled: Sequence[Figure] = (),
     source_note: str = "",
     accept: bool = False,
+    telling: Mapping[str, Any] | None = None,
 ) -> Incident:
     """事故の報告 by a department, which is the first of its 所管; the office is told of its kind and size.
 
     The same `token` again gives the first one back. `values` of EDITABLE; `figures`: what was affected, `handled`: what
-    was at hand; `on`: today; `accept`: the office that reports takes it over in the same step.
+    was at hand; `on`: today; `accept`: the office that reports takes it over in the same step; `telling`: how the
+    persons were told already, as `edit_tellings` takes it.
     Raises ValidationError (days in the wrong order or to come), AlreadySent.
     """
     rules.require(actor, "report_incident", department)
@@ -96,6 +100,8 @@ def report_incident(
     name_departments(incident, [Shared(department.name)], actor, "report_incident", own=department)
     count(incident, figures, Counted.AFFECTED, actor, "report_incident")
     count(incident, handled, Counted.HANDLED, actor, "report_incident")
+    if telling:
+        edit_tellings(incident, values=telling, on=on, actor=actor)
     alert_office(incident, on, actor, is_accepted=accept)
     return accept_incident(incident, actor=actor) if accept else incident
 
@@ -114,25 +120,23 @@ def edit_incident(
     reason: str = "",
     names_checked: bool = False,
     fills_gaps: bool = False,
+    item_change: str = "",
 ) -> Incident:
     """事故の編集: `values` of EDITABLE; `departments`: all 所管 in their order, `handled` (None of them: as they are).
 
     `on`: today. What everybody reads of a published case is changed with a `reason`; before that, too, it is looked
     through for names. The public page stays as it is. Raises StaleEdit, PublishedWords, NamesStaff, LooksLikeName,
     ValidationError (days in the wrong order or to come). An edit that only `fills_gaps` needs no reason.
+    `item_change` is an ItemChange; without it, changed items count as added.
     """
     incident = locked(incident, actor, "edit_incident")
     incident.check_lock(lock)
     was_attack = incident.is_attack
+    items_before = incident.data_items
     before = present_facts(incident) if incident.publication in PUBLISHING else {}
     outdated_before = outdated_words(incident, incident.public_summary)
-    if any(values[name] != getattr(incident, name) for name in values.keys() & {"outsourcing", "contract_version"}):
-        # What the former contract filled in goes with it.
-        former = _of_contract(incident)
-        values = {name: None if former.get(name) == value else value for name, value in values.items()}
-    for name in EDITABLE:
-        if name in values:
-            setattr(incident, name, values[name])
+    _set_values(incident, values)
+    count_item_change(incident, items_before, item_change)
     _fill_in(incident)
     _check(incident, on)
     if departments is not None:
@@ -225,6 +229,18 @@ def cancel_incident(incident: Incident, *, reason: str, actor: Actor, is_duplica
     incident.owes_updates = not is_duplicate and any(cancellation_updates(incident))
     take_down_outdated(statements_about(incident), reason="事故の取消し", actor=actor)
     return incident.store_as(actor, action="cancel_incident", reason=reason)
+
+
+def _set_values(incident: Incident, values: Mapping[str, Any]) -> None:
+    if any(values[name] != getattr(incident, name) for name in values.keys() & {"outsourcing", "contract_version"}):
+        # What the former contract filled in goes with it.
+        former = _of_contract(incident)
+        values = {name: None if former.get(name) == value else value for name, value in values.items()}
+    if values.get("contact", incident.contact) != incident.contact and "telephone" not in values:
+        incident.telephone = ""  # a contact that is typed whole has its number in it
+    for name in EDITABLE:
+        if name in values:
+            setattr(incident, name, values[name])
 
 
 def _of_contract(incident: Incident) -> dict[str, Any]:

@@ -74,7 +74,7 @@ def count(
 ) -> None:
     """Exactly these figures in this order; what stands already is not written again."""
     before = list(incident.quantities.filter(is_removed=False, counted=counted))
-    if [of(row) for row in before] == list(figures):
+    if [_as_printed(of(row)) for row in before] == [_as_printed(one) for one in figures]:
         return
     for row in before:
         row.is_removed = True
@@ -82,3 +82,8 @@ def count(
     for place, figure in enumerate(figures):
         row = Quantity(incident=incident, counted=counted, position=place, **figure._asdict())
         row.store_as(actor, action=action, reason=reason)
+
+
+def _as_printed(figure: Figure) -> Figure:
+    """A text does not say of a figure that it is no breakdown, so the same text sent again changes nothing."""
+    return figure._replace(is_breakdown=bool(figure.is_breakdown))

@@ -1,5 +1,6 @@
 """事故のページの部品: the case of a page, its columns in lists, and the bases of its forms and buttons."""
 
+from collections.abc import Sequence
 from typing import Any
 
 from django.db.models import Prefetch, QuerySet
@@ -9,9 +10,10 @@ from django.urls import reverse
 from django.utils.functional import cached_property
 
 from common.tables.figures import FigureText
+from incidents.cases import figures
 from incidents.cases.views.columns import OCCURRED
 from incidents.models import Counted, Incident, IncidentDepartment, Quantity
-from incidents.models.quantities import in_words
+from incidents.models.quantities import count_words, in_words
 from organization import rules
 from web.columns import Column, Kind
 from web.editing import ActionView, ServiceFormView, ServiceView
@@ -25,10 +27,17 @@ TITLE_COLUMN = Column("件名", "title", link=link_to("view_incident"))
 KIND_COLUMN = Column("種別", "kind.name")
 OCCURRED_COLUMN = Column("発生", "occurred_on.text", expression=OCCURRED)
 SHARES_COLUMN = Column("所管", lambda row: "、".join(share.name for share in row.shares), kind=Kind.TEXT)
-COUNTS_COLUMN = Column("件数・人数", lambda row: FigureText("、".join(map(in_words, row.counts))), kind=Kind.TEXT)
+COUNTS_COLUMN = Column("件数・人数", lambda row: FigureText(_counts_in_words(row.counts)), kind=Kind.TEXT)
 
 # By the rows of a case, the page on which they are listed and added.
 _EDITORS = {"events": "edit_timeline", "tellings": "edit_tellings", "measures": "edit_measures"}
+
+
+def _counts_in_words(counts: Sequence[Any]) -> str:
+    """A long list reads plain values in place of rows, and nearly every incident has just one."""
+    if len(counts) == 1:
+        return in_words(counts[0])
+    return "、".join(count_words(Quantity(**figures.of(count)._asdict()) for count in counts))
 
 
 def with_parts(rows: QuerySet[Incident]) -> QuerySet[Incident]:

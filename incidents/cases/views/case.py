@@ -30,6 +30,7 @@ from incidents.duties.standing import duties_of
 from incidents.duties.views.duties import duties_panel
 from incidents.duties.views.tellings import tellings_panel
 from incidents.models import Incident, IncidentStatus, ReleasePosting, Statement, StatementKind
+from incidents.models.quantities import count_words, total_persons
 from incidents.publication.publishing import policy_on
 from incidents.publication.views.publication import publication_panel
 from incidents.spreading.views.spreading import spreads_panel
@@ -90,6 +91,8 @@ def case_context(request: HttpRequest, incident: Incident) -> dict[str, Any]:
     occurred = incident.occurred_on
     context: dict[str, Any] = {
         "incident": incident,
+        "size": _size(incident),
+        "count_words": count_words(incident.counts),  # type: ignore[attr-defined]
         "may": may,
         "tab": tab,
         "tabs": [(label, tab_url(incident, key), key == tab) for key, label in tabs.items()],
@@ -108,6 +111,14 @@ def case_context(request: HttpRequest, incident: Incident) -> dict[str, Any]:
     for panel in PANELS.get(tab, ()):
         context |= panel(request, incident)
     return context
+
+
+def _size(incident: Any) -> str:
+    """Return the one figure of the heading: the persons, or else what was counted first."""
+    total = total_persons(incident.counts)
+    if total and total.value:
+        return total.words
+    return str(incident.counts[0]) if incident.counts else ""
 
 
 def _history(incident: Incident, papers: Sequence[Statement], user: User) -> list[changes.Entry]:

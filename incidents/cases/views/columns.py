@@ -2,7 +2,7 @@
 
 from typing import Any
 
-from django.db.models import BigIntegerField, Case, OuterRef, Subquery, Sum, Value, When
+from django.db.models import BigIntegerField, Case, OuterRef, Q, Subquery, Sum, Value, When
 from django.db.models.functions import Coalesce, Replace
 
 from common.fields import StartTransform
@@ -29,7 +29,7 @@ DEPARTMENT = Coalesce(
 )
 _PERSONS = Quantity.objects.filter(
     incident=OuterRef("pk"), is_removed=False, counted=Counted.AFFECTED, unit=PERSONS, is_gross=False
-)
+).exclude(Q(is_breakdown=True) | Q(is_breakdown=None, of_what__startswith="うち"))
 EXTRA = [
     extra_column(
         "対象の人数",

@@ -1,0 +1,256 @@
+"""The fields of 件数・人数: the persons as a number, and further rows for a breakdown and other units."""
+
+import re
+import unicodedata
+from collections.abc import Iterable, Mapping, Sequence
+from typing import Any
+
+from django import forms
+from django.db import models
+from django.forms.boundfield import BoundField
+
+from incidents.cases import figures
+from incidents.cases.figures import Figure
+from incidents.models import Certainty, Counted, Quantity
+from incidents.models.quantities import PERSONS, person_rows, split_breakdown, total_persons
+from web.forms import CaseForm, text_box
+
+SPARE_ROWS = 6  # the stylesheet shows one at a time
+_MOST_ROWS = 100
+_COLUMNS = ("kind", "what", "value", "unit", "certainty")
+_ROW_FIELD = re.compile(r"count_([0-9]{1,3})_(?:kind|what|value|unit|certainty)")
+# The fields in which a program written for an earlier release sends the figures as text.
+_TEXT_FIELDS = {"quantities": "件数・人数", "handled": "取扱数"}
+
+
+class RowKind(models.TextChoices):
+    """What a further row counts."""
+
+    BREAKDOWN = "breakdown", "人数の内訳"
+    OTHER_UNIT = "other", "ほかの単位"
+    GROSS = "gross", "延べ数"
+    HANDLED = "handled", "取扱数"
+
+
+class CountField(forms.IntegerField):
+    """A positive number, in either width and with or without the commas of thousands."""
+
+    def __init__(self, label: str, **options: Any) -> None:
+        # The stylesheet tells an empty field by its placeholder.
+        widget = forms.TextInput(attrs={"inputmode": "numeric", "placeholder": " "})
+        out_of_range = f"{label}は、1以上{figures.MOST:,}以下にしてください。"
+        messages = {
+            "invalid": f"{label}は、数字だけで入力してください。例：1450",
+            "min_value": out_of_range,
+            "max_value": out_of_range,
+        }
+        super().__init__(
+            label=label,
+            required=False,
+            min_value=1,
+            max_value=figures.MOST,
+            widget=widget,
+            error_messages=messages,
+            **options,
+        )
+
+    def to_python(self, value: Any) -> int | None:
+        if isinstance(value, str):
+            value = unicodedata.normalize("NFKC", value).strip()
+            if re.fullmatch(r"[0-9]{1,3}(,[0-9]{3})+", value):
+                value = value.replace(",", "")
+        return super().to_python(value)
+
+
+class CountForm(CaseForm):
+    """After `ask_counts`, `cleaned_data` has the affected figures as "quantities" and the handled ones as "handled".
+
+    The field `persons` draws all the others.
+    """
+
+    count_names: Sequence[str] = ()
+
+    def ask_counts(self, stored: Iterable[Quantity] = ()) -> None:
+        """Add the fields, filled in from the incident's present rows."""
+        self.stored_counts = list(stored)
+        rows = _initial_rows(self.stored_counts)
+        sent = [int(found[1]) for name in self.data if (found := _ROW_FIELD.fullmatch(name))]
+        self.row_numbers = range(1, max([len(rows) + SPARE_ROWS, *(min(one, _MOST_ROWS) for one in sent)]) + 1)
+        fields = _person_fields()
+        initial = _initial_persons(self.stored_counts)
+        for number in self.row_numbers:
+            fields |= _row_fields(number)
+        for number, row in enumerate(rows, start=1):
+            initial |= {f"count_{number}_{column}": value for column, value in row.items()}
+        for name, value in initial.items():
+            fields[name].initial = value
+        self.count_names = list(fields)
+        self.optional_notes = self.optional_notes | dict.fromkeys(self.count_names[1:], "")
+        self.fields |= fields
+        for name in _TEXT_FIELDS.keys() & self.data.keys():
+            self.fields[name] = text_box(_TEXT_FIELDS[name], 2, required=False)
+
+    @property
+    def first_fields(self) -> list[BoundField]:
+        return [field for field in super().first_fields if field.name not in self.count_names[1:]]
+
+    @property
+    def count_rows(self) -> list[dict[str, Any]]:
+        """Return each further row's bound fields, and whether anything stands in it."""
+        rows = []
+        for number in self.row_numbers:
+            fields = {column: self[f"count_{number}_{column}"] for column in _COLUMNS}
+            is_used = any(fields[column].value() for column in ("kind", "what", "value", "unit"))
+            rows.append({"fields": fields.values(), "is_used": is_used or any(one.errors for one in fields.values())})
+        return rows
+
+    @property
+    def has_count_rows(self) -> bool:
+        return any(row["is_used"] for row in self.count_rows)
+
+    def clean(self) -> dict[str, Any]:
+        super().clean()
+        if self.count_names and not self.errors.keys() & set(self.count_names):
+            affected, handled = self._entered_figures()
+            self._take("quantities", affected, Counted.AFFECTED)
+            self._take("handled", handled, Counted.HANDLED)
+        return self.cleaned_data
+
+    def _stored(self, counted: Counted) -> list[Quantity]:
+        return [row for row in self.stored_counts if row.counted == counted]
+
+    def _take(self, name: str, entered: list[Figure], counted: Counted) -> None:
+        """Text takes the place of the entered figures, where a program sent some."""
+        if name not in self.fields:
+            self.cleaned_data[name] = entered
+        elif name not in self.errors:
+            stored = figures.written(self._stored(counted))
+            try:
+                self.cleaned_data[name] = figures.read_whole(self.cleaned_data[name], stored)
+            except ValueError as refusal:
+                self.add_error(name, str(refusal))
+
+    def _entered_figures(self) -> tuple[list[Figure], list[Figure]]:
+        """Return the affected and the handled figures. Rows that nobody touched stay exactly as they are stored."""
+        if "persons" not in self.data:
+            return [], []
+        if not set(self.changed_data) & set(self.count_names):
+            affected = [figures.of(row) for row in self._stored(Counted.AFFECTED)]
+            return affected, [figures.of(row) for row in self._stored(Counted.HANDLED)]
+        whole = self._figure("persons", "persons_certainty", PERSONS)
+        parts, others, handled = [], [], []
+        for number in self.row_numbers:
+            figure = self._row_figure(f"count_{number}", whole)
+            if figure is None:
+                continue
+            kind = self.cleaned_data[f"count_{number}_kind"]
+            if kind == RowKind.BREAKDOWN:
+                parts.append(figure._replace(is_breakdown=whole is not None))  # without a total they add up to it
+            elif kind == RowKind.HANDLED:
+                handled.append(figure)
+            else:
+                others.append(figure._replace(is_gross=kind == RowKind.GROSS))
+        return [*filter(None, [whole]), *parts, *others], handled
+
+    def _figure(self, value_name: str, certainty_name: str, unit: str, of_what: str = "") -> Figure | None:
+        value = self.cleaned_data[value_name]
+        certainty = self.cleaned_data[certainty_name] or Certainty.EXACT
+        label = self.fields[value_name].label
+        if value is not None and certainty == Certainty.UNKNOWN:
+            self.add_error(value_name, f"「不明」の場合は、{label}を空欄にしてください。概数は「約」を選択します。")
+            return None
+        if value is None and certainty != Certainty.UNKNOWN:
+            if certainty != Certainty.EXACT or value_name != "persons":
+                self.add_error(value_name, f"{label}を入力してください。分からない場合は「不明」を選択します。")
+            return None
+        return Figure(value, unit, of_what, certainty, is_breakdown=False)
+
+    def _row_figure(self, row: str, whole: Figure | None) -> Figure | None:
+        """Return None for an empty row and for a refused one."""
+        kind, what, value, unit, certainty = (self.cleaned_data[f"{row}_{column}"] for column in _COLUMNS)
+        if not (what or value or certainty == Certainty.UNKNOWN):
+            return None
+        if kind == RowKind.BREAKDOWN or (kind == RowKind.GROSS and unit in figures.PERSON_UNITS):
+            unit = PERSONS
+        fault = _row_fault(kind, value, unit, whole)
+        if fault:
+            column, words = fault
+            self.add_error(f"{row}_{column}", f"{self.fields[f'{row}_{column}'].label}{words}")
+            return None
+        return self._figure(f"{row}_value", f"{row}_certainty", unit, what)
+
+
+def _row_fault(kind: str, value: int | None, unit: str, whole: Figure | None) -> tuple[str, str] | None:
+    """Return the column that is wrong, and the words that follow its label."""
+    if not kind:
+        return "kind", "を選択してください。"
+    if not unit:
+        return "unit", "を入力してください。例：件、通、世帯"
+    if kind == RowKind.OTHER_UNIT and unit in figures.PERSON_UNITS:
+        return "unit", "が人数です。人数は「対象の人数」に入力するか、区分を「人数の内訳」にしてください。"
+    if kind != RowKind.BREAKDOWN or value is None or whole is None or whole.value is None:
+        return None
+    if value > whole.value and whole.certainty != Certainty.AT_LEAST:
+        return (
+            "value",
+            f"が、対象の人数（{figures.words(whole)}）を超えています。対象の人数には合計を入力してください。",
+        )
+    return None
+
+
+def _certainty_field(label: str) -> forms.ChoiceField:
+    return forms.ChoiceField(label=label, choices=Certainty.choices, required=False, initial=Certainty.EXACT.value)
+
+
+def _person_fields() -> dict[str, forms.Field]:
+    persons = CountField("対象の人数", help_text="情報が漏えい等した本人の数。一部のおそれなら「最大」を選択します。")
+    persons.template_name = "incidents/_count_fields.html"
+    return {"persons": persons, "persons_certainty": _certainty_field("人数の確度")}
+
+
+def _row_fields(number: int) -> dict[str, forms.Field]:
+    row = f"{number}行目の"
+    fields = {
+        "kind": forms.ChoiceField(label=f"{row}区分", choices=[("", "選択"), *RowKind.choices], required=False),
+        "what": forms.CharField(label=f"{row}名称", max_length=figures.LONGEST_WHAT, required=False),
+        "value": CountField(f"{row}数"),
+        "unit": forms.CharField(label=f"{row}単位", max_length=20, required=False),
+        "certainty": _certainty_field(f"{row}確度"),
+    }
+    return {f"count_{number}_{column}": field for column, field in fields.items()}
+
+
+def _has_own_total(stored: Sequence[Quantity]) -> bool:
+    """Tell whether the total was given by itself, and not only as the sum of named groups."""
+    persons = person_rows(stored)
+    _wholes, breakdown = split_breakdown([row for row in stored if row.counted == Counted.AFFECTED])
+    return bool(breakdown) or (len(persons) == 1 and not persons[0].of_what)
+
+
+def _initial_persons(stored: Sequence[Quantity]) -> dict[str, object]:
+    total = total_persons(stored)
+    if total is None or not _has_own_total(stored):
+        return {}
+    return {"persons": total.value, "persons_certainty": str(total.certainty)}
+
+
+def _initial_rows(stored: Sequence[Quantity]) -> list[Mapping[str, object]]:
+    persons = person_rows(stored)
+    is_total_row = len(persons) == 1 and not persons[0].of_what
+    rows = sorted(stored, key=lambda row: row.counted == Counted.HANDLED)
+    return [_initial_row(row) for row in rows if not (is_total_row and row is persons[0])]
+
+
+def _initial_row(row: Quantity) -> dict[str, object]:
+    what, unit = row.of_what, row.unit
+    if row.counted == Counted.HANDLED:
+        kind = RowKind.HANDLED
+        what += "延べ" if row.is_gross else ""
+    elif row.is_gross:
+        kind = RowKind.GROSS
+    elif row.counts_persons:
+        kind = RowKind.BREAKDOWN
+        unit = ""
+    else:
+        kind = RowKind.OTHER_UNIT
+    return {"kind": kind.value, "what": what, "value": row.value, "unit": unit, "certainty": row.certainty}

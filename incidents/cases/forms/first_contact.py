@@ -1,0 +1,74 @@
+"""The part of a department's report that says whether the persons were told."""
+
+from typing import Any
+
+from django import forms
+
+from common.fields import PartialDateFormField
+from incidents.cases.forms.counts import CountField
+from incidents.models import Audience, Certainty, Means, Quantity, Reach
+from incidents.models.quantities import total_persons
+from web.forms import ECHO, CaseForm
+
+_APOLOGISED, _EXPLAINED = "apologised", "explained"
+_ANSWERS = [
+    ("", "（未連絡・未確認）"),
+    (_APOLOGISED, "連絡した（謝罪や一報のみ）"),
+    (_EXPLAINED, "概要、項目、原因、二次被害などを説明した"),
+]
+_MEANS = (Means.PHONE, Means.VISIT, Means.LETTER, Means.MAIL, Means.OTHER)
+
+
+class FirstContactForm(CaseForm):
+    """The stylesheet shows the details only once somebody was told."""
+
+    persons_told = forms.ChoiceField(label="本人への連絡", choices=_ANSWERS, required=False)
+    told_means = forms.ChoiceField(
+        label="連絡の方法",
+        choices=[("", "選択してください"), *((one.value, one.label) for one in _MEANS)],
+        required=False,
+    )
+    told_on = PartialDateFormField(label="連絡した日", required=False, widget=forms.TextInput(attrs=ECHO))
+    told_persons = CountField("連絡した人数")
+
+    def __init__(self, *args: Any, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        self.needed = self.needed | {"told_means", "told_on"}
+        self.optional_notes = self.optional_notes | {"told_persons": "空欄の場合は対象の全員"}
+
+    def clean(self) -> dict[str, Any]:
+        super().clean()
+        given = self.cleaned_data
+        if not given.get("persons_told"):
+            return given
+        if given.get("told_means") == "":
+            self.add_error("told_means", "連絡の方法を選択してください。")
+        if "told_on" in given and not given["told_on"]:
+            self.add_error("told_on", "連絡した日を入力してください。")
+        if "told_persons" in given and "quantities" in given:
+            self._settle_told_persons()
+        return given
+
+    def _settle_told_persons(self) -> None:
+        told = self.cleaned_data["told_persons"]
+        total = total_persons(Quantity(**figure._asdict()) for figure in self.cleaned_data["quantities"])
+        if total is None or total.value is None or total.certainty != Certainty.EXACT:
+            if told is None and self.cleaned_data["persons_told"] == _EXPLAINED:
+                self.add_error("told_persons", "対象の人数が確定していないため、連絡した人数を入力してください。")
+        elif told is None:
+            self.cleaned_data["told_persons"] = total.value
+        elif told > total.value:
+            self.add_error("told_persons", f"連絡した人数は、対象の人数（{total.words}）以下にしてください。")
+
+    def telling(self) -> dict[str, Any] | None:
+        """Return the values of the telling. Only an explanation counts as the notice that the law may require."""
+        given = self.cleaned_data
+        if not given["persons_told"]:
+            return None
+        return {
+            "audience": Audience.PERSONS,
+            "means": given["told_means"],
+            "told_on": given["told_on"],
+            "persons": given["told_persons"],
+            "reach": Reach.OWED if given["persons_told"] == _EXPLAINED else "",
+        }

@@ -1,0 +1,53 @@
+"""The question to whoever changes an incident's items. Nothing compares the words, so only they can tell."""
+
+from typing import Any
+
+from django import forms
+
+from incidents.cases.services.items import ItemChange, items_differ
+from incidents.models import Incident
+from web.forms import CaseForm
+
+ANSWER = "item_change"
+# Tells the page from a program written before the question existed, whose change counts as an addition.
+MARKER = "asks_item_change"
+
+
+class ItemsForm(CaseForm):
+    """After `ask_item_change`, the question appears once the stored items were changed."""
+
+    _items_field = ""
+
+    def ask_item_change(self, incident: Incident, items_field: str) -> None:
+        """Put the question behind the field that holds the items."""
+        if not incident.data_items or items_field not in self.fields:
+            return
+        self._items_field = items_field
+        self._stored_items = incident.data_items
+        order = list(self.fields)
+        order.insert(order.index(items_field) + 1, ANSWER)
+        self.fields[MARKER] = forms.CharField(widget=forms.HiddenInput, required=False, initial="1")
+        self.fields[ANSWER] = forms.ChoiceField(
+            label="項目の変更の内容", choices=ItemChange.choices, required=False, widget=forms.HiddenInput
+        )
+        self.order_fields(order)
+
+    def clean(self) -> dict[str, Any]:
+        super().clean()
+        items = self.cleaned_data.get(self._items_field)
+        is_sent = self._items_field in self.data and MARKER in self.data
+        if items is None or not is_sent or not self._changes_items(items):
+            return self.cleaned_data
+        if not items:  # whatever was entered next would count as the first items
+            self.add_error(self._items_field, "入力済みの項目は、空欄にできません。正しい項目を入力してください。")
+            return self.cleaned_data
+        question = self.fields[ANSWER]
+        question.widget = forms.RadioSelect(choices=ItemChange.choices, attrs={"class": "boxes-v"})
+        question.help_text = "追加した場合は、報告義務を改めて判定します。報告・通知済みの相手には、追加を伝えます。"
+        self.needed = self.needed | {ANSWER}
+        if self.cleaned_data.get(ANSWER) == "":
+            self.add_error(ANSWER, "個人情報の項目が変わっています。項目を追加したかどうかを選択してください。")
+        return self.cleaned_data
+
+    def _changes_items(self, items: str) -> bool:
+        return self._items_field in self.changed_data and items_differ(self._stored_items, items)

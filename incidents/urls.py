@@ -6,6 +6,7 @@ from incidents.audiences import views as audiences
 from incidents.cases.views import case, closing, dates, log, measures, relations, similar
 from incidents.desk import views as desk
 from incidents.duties.views import duties, tellings
+from incidents.plain import views as plain
 from incidents.publication.views import counts, postings, publication, years
 from incidents.spreading.views import spread_answers, spreading
 from incidents.statements import views as statements
@@ -34,6 +35,7 @@ urlpatterns = [
         path("<int:pk>/related/link/", relations.LinkRelatedIncidentView.as_view(), name="link_related_incident"),
         path("<int:pk>/knowing-day/", relations.ReviewKnowingDayView.as_view(), name="review_knowing_day"),
         path("<int:pk>/accept/", case.AcceptIncidentView.as_view(), name="accept_incident"),
+        path("<int:pk>/settle/", plain.SettleIncidentView.as_view(), name="settle_incident"),
         path("<int:pk>/duties/", duties.AnswerDutiesView.as_view(), name="answer_duties"),
         path("<int:pk>/exempt-notice/", duties.ExemptNoticeView.as_view(), name="exempt_notice"),
         path("<int:pk>/severity/", duties.SettleSeverityView.as_view(), name="settle_severity"),

@@ -84,7 +84,7 @@ class Entry:
     def lines(self) -> list[tuple[PublicField, str]]:
         """Every public field with what everybody reads, in the order of the sheet."""
         texts = self.told
-        return [(field, texts[field.key]) for field in self.fields]
+        return [(field, field.page_words(texts[field.key])) for field in self.fields]
 
 
 @dataclass(frozen=True)

@@ -3,8 +3,10 @@
 Pages, files and search show nothing else without signing in, but for the custom fields that say they are public.
 """
 
-from collections.abc import Iterable
+from collections.abc import Callable, Iterable
 from dataclasses import dataclass
+
+from incidents.publication.wording import public_actor
 
 
 @dataclass(frozen=True)
@@ -15,6 +17,7 @@ class PublicField:
     label: str
     number: str = ""
     page_label: str = ""  # where pages no longer say the released `label`
+    page_words: Callable[[str], str] = str  # and where they no longer say the released value
 
 
 # 個人情報ファイル簿: the items of the 単票; 法第75条 says which are published, so no ward chooses among them.
@@ -77,7 +80,7 @@ INCIDENT_FIELDS = (
     PublicField("kind", "種別"),
     PublicField("month", "発生した月", page_label="発生月"),
     PublicField("department", "所管"),
-    PublicField("actor", "起こした者", page_label="発生元"),  # released
+    PublicField("actor", "起こした者", page_label="発生元", page_words=public_actor),  # released
     PublicField("content", "内容"),
     PublicField("figures", "影響のあった数", page_label="影響範囲"),
     PublicField("cause", "原因"),

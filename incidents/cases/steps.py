@@ -30,6 +30,7 @@ from incidents.models import (
     StatementKind,
     StatementStatus,
 )
+from incidents.plain.conditions import looks_plain
 from incidents.publication import publishing
 from incidents.publication.services.publishing import is_published
 from incidents.publication.steps import batch_wait, hold_step, hold_url
@@ -135,7 +136,15 @@ class Progress:
         if incident.status != IncidentStatus.REPORTED:
             return Step("受付", done=True, note=note)
         button = self._button("受付", "accept_incident", post=True)
-        return Step("受付", note=note if button else localize("情報公開課の受付を待っています。"), button=button)
+        if button is None:
+            return Step("受付", note=localize("情報公開課の受付を待っています。"))
+        return Step("受付", note=note, button=button, links=self._short_way)
+
+    @property
+    def _short_way(self) -> list[Link]:
+        if "cancel_incident" not in self.may or not looks_plain(self.incident, self.duties):
+            return []
+        return [Link("1画面で確認して終了", self._url("settle_incident"))]
 
     def _of_the_department(self) -> Iterator[Step]:
         """What the reporting department adds while the office does the rest."""
@@ -172,6 +181,8 @@ class Progress:
         if wait := wait_for_facts(duties):
             optional = step.optional or self._cannot_wait
             return replace(step, wait=wait, button=self._judge("調査の結果が分かった"), optional=optional)
+        if self.incident.status == IncidentStatus.OPEN:
+            step = replace(step, links=[*links, *self._short_way])
         return replace(step, note="報告された内容から判定します。" if step.button else self._waiting)
 
     def _judge(self, label: str) -> Button | None:

@@ -10,7 +10,7 @@ from collections.abc import Sequence
 from common.municipality import localize
 from incidents.models import ActorKind, CauseCertainty, Channel, Incident, Quantity, Recipient, StatementKind
 from incidents.models.choices import Harm
-from incidents.models.quantities import PERSONS
+from incidents.models.quantities import PERSONS, total_persons
 
 LETTER_TITLE = "個人情報に係る事故について"  # others may see a letter's heading, so it is the same in every case
 FOR_OUTSIDE = (StatementKind.NOTICE, StatementKind.PRESS_RELEASE)
@@ -81,10 +81,7 @@ def proposed_summary(incident: Incident) -> str:
 def built_summary(incident: Incident, way: str, what: str, whom: str) -> str:
     """Without date and count: every paper and table prints them from the facts."""
     where = "事務" if incident.actor == ActorKind.WARD else incident.get_actor_display()
-    if incident.has_my_number and "マイナンバー" not in what:
-        what = f"{WITH_MY_NUMBER}{what}"
-    elif "個人情報" not in what:
-        what = f"個人情報を含む{what}"
+    what = f"{WITH_MY_NUMBER}{what}" if incident.has_my_number else f"個人情報を含む{what}"
     return f"{localize('区')}の{where}において、{WAYS[way][1].format(what=what, whom=whom)}"
 
 
@@ -114,10 +111,16 @@ def public_cause(incident: Incident) -> str:
     return f"{incident.cause}（推定）" if is_presumed else incident.cause
 
 
+def public_actor(actor_words: str) -> str:
+    """Return 発生元 for a public page. Files keep the office's label 区直営, which residents do not know."""
+    return actor_words.replace(str(ActorKind.WARD.label), localize("区"), 1)
+
+
 def receivers_of(incident: Incident, counts: Sequence[Quantity]) -> str:
     """Return how many received the data, or "". A mail with open addresses went to the affected persons themselves."""
     if incident.receivers:
         return f"{incident.receivers:,}名"
     if incident.channel not in OPEN_ADDRESSES:
         return ""
-    return "、".join(str(count).replace(PERSONS, "名") for count in counts if count.value and count.unit == PERSONS)
+    total = total_persons(counts)
+    return total.words.replace(PERSONS, "名") if total and total.value else ""

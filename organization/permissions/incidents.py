@@ -74,6 +74,7 @@ INCIDENTS: dict[str, Rule] = {
     "exempt_notice": Rule("本人通知を行わない理由の登録", _office(OPEN), only=EDITS),
     "settle_severity": Rule("重大事故の判定", _office(REPORTED, OPEN, CLOSED), needs_reason=True, only=EDITS),
     "close_incident": Rule("事故の終了", _office(OPEN), reverse="reopen_incident"),
+    "settle_incident": Rule("事故の確認と終了", _office(REPORTED, OPEN), reverse="reopen_incident"),
     "reopen_incident": Rule("事故の終了の取消し", _office(CLOSED), needs_reason=True, reverse="close_incident"),
     "incident_figures": Rule("事故の件数", _SEE),
     # The table is the ward's: its numbers run over all departments.

@@ -41,6 +41,12 @@ SHOWN: dict[str, tuple[str, ...]] = {
     **dict.fromkeys(["settle_minutes", "publish_minutes", "confirm_publication", "republish_minutes"], _MINUTES),
     **dict.fromkeys(["confirm_opinion", "issue_council_letter", "publish_opinion"], ()),
     "accept_incident": (*_INCIDENT, "incidents.TimelineEvent.incident"),
+    "settle_incident": (
+        *_INCIDENT,
+        "incidents.TimelineEvent.incident",
+        "incidents.Telling.incident",
+        "incidents.Measure.incident",
+    ),  # fmt: skip
     **dict.fromkeys(["settle_severity", "publish_incident", "publish_batch", "publish_yearly_table"], _INCIDENT),
     "issue_statement": _STATEMENT,
     "decide_request": _REQUEST,

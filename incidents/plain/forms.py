@@ -1,0 +1,60 @@
+"""The little that the page of a plain incident still asks."""
+
+from copy import copy
+from typing import Any
+
+from django import forms
+from django.utils import timezone
+
+from common.validators import long_text
+from incidents.cases.forms.measures import CloseIncidentForm
+from incidents.models import Incident
+from incidents.plain.services import way_by_policy
+from incidents.publication import wording
+from incidents.publication.publishing import names_told, public_texts
+from printing.prose.cleaning import clean
+from web.forms import text_box
+
+
+class SettleIncidentForm(CloseIncidentForm):
+    """The public sentence, and the measures where the department has named none."""
+
+    def __init__(self, *args: Any, incident: Incident, **kwargs: Any) -> None:
+        super().__init__(*args, incident=incident, **kwargs)
+        self.closing_names = list(self.fields)
+        for name in self.fields.keys() & {"measures", "reason"}:
+            self.fields[name].widget.attrs["rows"] = 2
+        self.fields["lock"] = forms.IntegerField(widget=forms.HiddenInput)
+        self.fields["publication"] = forms.CharField(widget=forms.HiddenInput, required=False)
+        self.fields["public_summary"] = text_box(
+            "公表する内容",
+            3,
+            validators=[long_text],
+            help_text="何を、どのように、どのような相手に渡したかを、です・ます体で入力します。氏名は入力しません。",
+        )
+        worded = copy(incident)
+        worded.public_summary = self["public_summary"].value() or ""
+        if names := names_told(public_texts(worded)):
+            label = f"学校名・個人名と思われる語（{'、'.join(names)}）は、名前ではないことを確認した"
+            self.fields["names_checked"] = forms.BooleanField(label=label, required=False)
+
+    @classmethod
+    def of(cls, incident: Incident) -> dict[str, Any]:
+        return {
+            "lock": incident.lock,
+            "publication": way_by_policy(timezone.localdate()),
+            "public_summary": incident.public_summary or _proposed_summary(incident),
+        }
+
+    def closing_fields(self) -> list[forms.BoundField]:
+        return [self[name] for name in self.closing_names]
+
+    def clean_public_summary(self) -> str:
+        return clean(self.cleaned_data["public_summary"])
+
+
+def _proposed_summary(incident: Incident) -> str:
+    """The department's own words are internal, so a sentence is proposed only where the fields say what happened."""
+    if incident.channel not in wording.WAYS or incident.recipient not in wording.RECIPIENTS:
+        return ""
+    return wording.built_summary(incident, incident.channel, "書類", wording.RECIPIENTS[incident.recipient])

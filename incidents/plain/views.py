@@ -1,0 +1,75 @@
+"""The page on which the office reads a plain incident, and accepts and closes it with one press."""
+
+from typing import Any
+
+from django.contrib import messages
+from django.http import HttpRequest, HttpResponse
+
+from common.views import go_to
+from history.errors import StalePage
+from incidents.cases.views.answering import IncidentFormView
+from incidents.duties.standing import duties_of
+from incidents.models import Audience, IncidentStatus
+from incidents.plain.conditions import is_plain
+from incidents.plain.forms import SettleIncidentForm
+from incidents.plain.services import NotPlain, settle_incident
+from incidents.publication.corrections import present_facts
+from incidents.publication.publishing import policy_on, suggestion
+from incidents.publication.wording import public_actor
+
+
+class SettleIncidentView(IncidentFormView):
+    form_class = SettleIncidentForm
+    form_takes = {"incident": "object"}
+    service = settle_incident
+    template_name = "incidents/settle_incident.html"
+    heading = "事故の確認と終了"
+
+    @property
+    def press_label(self) -> str:
+        if self.object.status == IncidentStatus.REPORTED:
+            return "この内容で受け付けて終了"
+        return "この内容で終了"
+
+    def get(self, request: HttpRequest, *args: object, **kwargs: object) -> HttpResponse:
+        if not self._is_plain():
+            return go_to(request, self.get_back_url())
+        return super().get(request, *args, **kwargs)
+
+    def post(self, request: HttpRequest, *args: object, **kwargs: object) -> HttpResponse:
+        if not self._is_plain():
+            return self._refuse()
+        return super().post(request, *args, **kwargs)
+
+    def respond_stale(self, stale: StalePage) -> HttpResponse:
+        self.object = self.get_object()
+        if not self._is_plain():
+            return self._refuse()
+        return super().respond_stale(stale)
+
+    def _is_plain(self) -> bool:
+        return is_plain(self.object, duties_of(self.object, self.today))
+
+    def _refuse(self) -> HttpResponse:
+        """This page could no longer say that no head applies."""
+        messages.error(self.request, NotPlain.default_message)
+        return go_to(self.request, self.get_back_url())
+
+    def get_success_message(self, result: object) -> str:
+        if policy_on(self.today):
+            return "対応を終了しました。公表は、一括公表の時期に要対応に表示します。"
+        return "対応を終了しました。"
+
+    def page_context(self, form: SettleIncidentForm) -> dict[str, Any]:
+        incident = self.object
+        duties = duties_of(incident, self.today)
+        public = present_facts(incident)
+        return {
+            "reasons": list(dict.fromkeys(question.suggestion.why for question in duties.questions)),
+            "suggestion": suggestion(incident, policy_on(self.today), duties),
+            "public": public,
+            "public_actor": public_actor(public["actor"]),
+            "tellings": incident.tellings.in_use().filter(audience=Audience.PERSONS),
+            "measures": incident.measures.in_use(),
+            "events": incident.events.in_use(),
+        }

@@ -1,0 +1,131 @@
+"""An incident that owes no report is read, accepted and closed on one page."""
+
+from datetime import timedelta
+
+import pytest
+from django.urls import reverse
+from django.utils import timezone
+
+from history.writing import SYSTEM
+from incidents.cases.services.measures import edit_measures
+from incidents.cases.services.reporting import accept_incident
+from incidents.duties.standing import duties_of
+from incidents.models import Incident, PublicationPolicy
+from incidents.plain.services import NotPlain, OtherPolicy, settle_incident
+from incidents.publication.corrections import present_facts
+from tests.ending import end_transaction
+from tests.incidents.desk_user import DeskUser, officer_with_policy
+from tests.incidents.factories import answered, edited, reported
+from tests.incidents.test_steps import CLEAR
+from tests.writes import nothing_written, rolled_back
+
+pytestmark = pytest.mark.django_db
+
+TODAY = timezone.localdate()
+PRESS = "この内容で受け付けて終了"
+SENTENCE = "区の事務において、個人情報を含む書類を、誤って別の方に郵送しました。"
+PLAIN = CLEAR | {
+    "has_private_note": True,
+    "occurred_on": str(TODAY - timedelta(days=5)),
+    "noticed_on": str(TODAY),
+    "summary": "滞納者の負担割合証を別人の封筒に同封",
+    "channel": "post",
+    "recipient": "other_person",
+    "cause": "封入時の確認不足",
+    "recovery": "all",
+}
+
+
+def plain(figures="1名分", **changes):
+    incident = reported(figures=figures, **PLAIN | changes)
+    edit_measures(incident, values={"text": "2人で確認する", "done_on": TODAY}, on=TODAY, actor=SYSTEM)
+    return incident
+
+
+def at_page(incident):
+    office = DeskUser(officer_with_policy())
+    end_transaction()
+    office.page = office.open(reverse("settle_incident", args=[incident.pk]))
+    return office
+
+
+def settled(incident, publication=""):
+    return settle_incident(
+        incident, publication=publication, public_summary=SENTENCE, lock=incident.lock, on=TODAY, actor=SYSTEM
+    )
+
+
+def test_one_press_accepts_judges_and_closes_with_the_words_that_were_shown():
+    office = at_page(plain())
+    shown = office.text
+    assert "いずれの号にも非該当" in shown
+    assert "まとめて公表" in shown
+    assert office.page.root.xpath("//main//form//*[@name and not(@type='hidden')]/@name") == ["public_summary"]
+    office.click(PRESS)
+    incident = Incident.objects.get()
+    assert (incident.status, incident.publication, incident.public_summary) == ("closed", "batch", SENTENCE)
+    assert incident.receipt_number
+    assert duties_of(incident, TODAY).is_free
+    assert [words for words in present_facts(incident).values() if words not in shown] == ["区直営"]
+
+
+def test_a_refusal_keeps_what_was_typed_and_saves_no_step():
+    office = at_page(reported(figures="1名分", **PLAIN | {"channel": ""}))
+    typed = {"public_summary": "山田さんに郵送しました。", "reason": "手順に不備がないため"}
+    with nothing_written():
+        office.click(PRESS, status=422)
+        assert "再発防止策か、" in office.text
+        office.click(PRESS, status=422, **typed)
+    assert "学校名・個人名と思われる語（山田さん）" in office.text
+    office.click(PRESS, public_summary=SENTENCE)
+    assert Incident.objects.get().status == "closed"
+
+
+@pytest.mark.parametrize(("figures", "status"), [("2名分", 409), ("150名分", 200)])
+def test_a_press_is_refused_once_the_facts_have_changed(figures, status):
+    incident = plain()
+    office = at_page(incident)
+    edited(incident, figures)
+    end_transaction()
+    with nothing_written():
+        office.click(PRESS, status=status)
+    assert figures in office.text
+
+
+def test_an_incident_with_anything_open_takes_the_ordinary_way():
+    office = DeskUser(officer_with_policy())
+    for changes in (
+        {"figures": "101名分"},
+        {"figures": "約95名分"},
+        {"figures": ""},
+        {"has_my_number": True},
+        {"has_my_number": None},
+        {"has_special_care": True},
+        {"risks_property": None},
+        {"cause": ""},
+        {"recovery": ""},
+        {"noticed_on": ""},
+        {"secondary_damage": "feared"},
+    ):
+        with rolled_back():
+            incident = reported(**{"figures": "1名分"} | PLAIN | changes)
+            response = office.client.get(reverse("settle_incident", args=[incident.pk]))
+            assert response["Location"] == incident.get_absolute_url(), changes
+            with pytest.raises(NotPlain):
+                settled(incident, "batch")
+
+
+def test_an_answer_against_the_facts_is_not_overridden():
+    incident = answered(accept_incident(plain(), actor=SYSTEM), TODAY, rule43_1="yes")
+    with pytest.raises(NotPlain):
+        settled(incident)
+
+
+def test_without_a_policy_it_closes_unpublished_and_a_new_policy_is_noticed():
+    incident = accept_incident(plain(), actor=SYSTEM)
+    with rolled_back():
+        PublicationPolicy(basis="公表基準").save_as(SYSTEM, action="load_demo")
+        with pytest.raises(OtherPolicy):
+            settled(incident)
+    incident = settled(incident)
+    assert (incident.status, incident.publication, incident.public_summary) == ("closed", "", SENTENCE)

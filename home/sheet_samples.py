@@ -54,7 +54,7 @@ def _statement(layout: Layout) -> Values:
     wording = layout["wording"]
     sections = [{"style": "prose", **one, "text": one.get("text") or _TEXT} for one in wording["sections"]]
     for one in sections:
-        one["text"] = one["text"].replace("{law}", "（見本）根拠となる条項")
+        one["text"] = one["text"].replace("{law}", "（見本）根拠となる条項").replace("{harm}", "が漏えいしました")
     title = wording["phrases"].get("title", layout["title"])
     return {
         "day": date(2023, 4, 1),

@@ -7,7 +7,8 @@ from typing import Any, cast
 from uuid import UUID
 
 from dispatches.steps import SUBMIT
-from incidents.models import Statement, StatementSection, Strand
+from incidents.models import Counted, Quantity, Statement, StatementSection, Strand
+from incidents.models.quantities import count_words
 from incidents.statements.checks import drafted_from, finished_page, has_letterhead, sections_to_edit, wording_of
 from incidents.statements.completeness import missing_parts
 from incidents.statements.completion import (
@@ -71,6 +72,12 @@ def completed(statement: Statement, typed: Mapping[str, Any]) -> tuple[Statement
     course = in_order([*facts.strands[Strand.COURSE], *(Entry(*line) for line in lines)])
     measures = [*facts.measures, *(one for key in MEASURES for one in measure_lines(told.get(key, "")))]
     facts = replace(facts, incident=incident, strands=facts.strands | {Strand.COURSE: course}, measures=measures)
+    if counts := typed.get("counts"):
+        affected = [Quantity(**figure._asdict()) for figure in counts.affected]
+        handled = [Quantity(**figure._asdict()) for figure in counts.handled or ()]
+        figures: dict[str, list[str]] = {Counted.AFFECTED: count_words(affected), Counted.HANDLED: count_words(handled)}
+        facts = replace(facts, counts=affected, figures=figures)
+        told["persons"] = ""
     now = {one.key: one.text for one in drafted_from([facts, *others], row, wording_of(row))}
     sections = [copy(one) for one in sections_to_edit(statement)]
     for section in sections:

@@ -107,6 +107,11 @@ def plain_sentences(text: str) -> list[str]:
     return [words for words in sentences if words and not _KEPT.search(words)]
 
 
+def is_all_plain(text: str) -> bool:
+    """Return whether no sentence is in です・ます."""
+    return not re.search("(です|ます|でした|ました|ません)(。|$)", text, re.MULTILINE)
+
+
 def _sentence(typed: str, endings: NounEndings) -> str:
     words = typed.removesuffix("。").rstrip()
     if not words or _KEPT.search(words):

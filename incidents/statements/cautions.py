@@ -6,16 +6,19 @@ from collections.abc import Iterator, Sequence
 from incidents.audiences.sequels import has_former_summary
 from incidents.models import LEAK_REPORTS, Statement, StatementKind, StatementSection, StatementStatus, Style
 from incidents.publication import postings
-from incidents.publication.polite_style import plain_sentences
+from incidents.publication.polite_style import is_all_plain, plain_sentences
 from incidents.publication.publishing import names_in
-from incidents.publication.wording import FOR_OUTSIDE
+from incidents.publication.wording import FOR_OUTSIDE, is_worded
 from incidents.statements.checks import sections_to_edit
-from incidents.statements.composition import LABELLED_LINE, PENDING
-from incidents.statements.contacts import leavers_in
+from incidents.statements.composition import PENDING
+from incidents.statements.contacts import leavers_in, printed_contact
 from incidents.statements.joint_releases import incidents_of
+from incidents.statements.joint_sections import CASE, layout_key
+from incidents.statements.outside import MEASURES_LEAD
 from incidents.timeline import printed_rows
 
-_PROSE = ("overview", "cause", "course", "response", "secondary_damage", "after", "other")
+_PROSE = ("overview", CASE, "state", "cause", "secondary_damage", "other")
+_LISTS = ("course", "response", "after")
 _CIRCUMSTANCES = re.compile("滞納|差押|生活保護|虐待")
 
 
@@ -28,6 +31,7 @@ def cautions_of(statement: Statement) -> list[str]:
         cautions += _about_wording(statement, sections or sections_to_edit(statement))
     if statement.kind == StatementKind.PRESS_RELEASE:
         cautions += _about_public_page(statement)
+        cautions += _about_joined_incidents(statement)
     if any(section.key == "replaces" for section in sections) and (note := postings.replacement_note(statement)):
         cautions.append(note)
     if not statement.law and has_former_summary(statement):
@@ -36,7 +40,7 @@ def cautions_of(statement: Statement) -> list[str]:
 
 
 def _about_wording(statement: Statement, sections: Sequence[StatementSection]) -> Iterator[str]:
-    plain = [sentence for section in sections for sentence in plain_sentences(_prose_of(section))]
+    plain = [sentence for section in sections for sentence in _out_of_style(section)]
     if plain:
         quoted = "".join(f"「{sentence}」" for sentence in plain)
         yield f"です・ます体にせず、入力のまま記載する文があります：{quoted}。保存後に、全文の編集で変更できます。"
@@ -56,18 +60,31 @@ def _about_public_page(release: Statement) -> Iterator[str]:
             )
 
 
-def _prose_of(section: StatementSection) -> str:
-    if section.key not in _PROSE or section.is_removed or section.text == PENDING.get(section.key):
-        return ""
+def _about_joined_incidents(release: Statement) -> Iterator[str]:
+    """The desk asks only for the wording of the release's own incident."""
+    for incident in incidents_of(release)[1:]:
+        if incident.has_private_note and not is_worded(incident):
+            yield f"「{incident}」は、対外的な件名と概要が未入力です。その事故のページで入力してください。"
+
+
+def _out_of_style(section: StatementSection) -> list[str]:
+    """A list may consist of notes, as long as it has no です・ます among them."""
+    key = layout_key(section.key)
+    if key not in (*_PROSE, *_LISTS) or section.is_removed or section.text == PENDING.get(key):
+        return []
+    text = section.text.removeprefix(MEASURES_LEAD)
     if section.style == Style.TIMELINE:
-        return "\n".join(row.text for row in printed_rows.read(section.text))
-    return LABELLED_LINE.sub("", section.text)
+        text = "\n".join(row.text for row in printed_rows.read(text))
+    if key in _LISTS and is_all_plain(text):
+        return []
+    return plain_sentences(text)
 
 
 def _about_contact(statement: Statement, sections: Sequence[StatementSection]) -> Iterator[str]:
     contact = "".join(section.text for section in sections if section.key == "contact")
     is_edited = any(section.key == "contact" and section.text != section.drafted for section in sections)
-    if is_edited and statement.kind in FOR_OUTSIDE and statement.incident.contact not in ("", contact):
+    own_contact = printed_contact(statement.incident, statement.paper_day)
+    if is_edited and statement.kind in FOR_OUTSIDE and own_contact not in ("", contact):
         yield "問合せ先の変更は、この書類だけのものです。他の書類にも使う場合は、「対外的な件名と概要」で変更します。"
     if statement.kind in LEAK_REPORTS:
         for name in leavers_in(contact):

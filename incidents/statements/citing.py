@@ -1,6 +1,5 @@
 """The official titles of the laws for a paper that goes out; the screens use the short names of `common.leaks`."""
 
-import re
 from collections.abc import Sequence
 
 from common.leaks import Head
@@ -10,7 +9,6 @@ _NUMBER_ACT = "行政手続における特定の個人を識別するための�
 NUMBER_RULE = f"{_NUMBER_ACT}第29条の4第1項及び第2項に基づく特定個人情報の漏えい等に関する報告等に関する規則"
 _TITLES = {"特定個人情報の規則": NUMBER_RULE, "規則": "個人情報の保護に関する法律施行規則", "番号法": _NUMBER_ACT}
 _SAME_RULE = "同規則"
-_ANY_RULE = re.compile(f"(?:{NUMBER_RULE}|{_TITLES['規則']}|特定個人情報の規則|{_SAME_RULE})(?=第)")
 
 
 def in_full(article: str) -> str:
@@ -26,8 +24,3 @@ def heads_in_full(heads: Sequence[Head]) -> str:
         for place, head in enumerate(heads)
     ]
     return "\n".join(f"{article}（{head.words}）" for article, head in zip(articles, heads, strict=True))
-
-
-def without_titles(text: str) -> str:
-    """The same for a text that cites by short names and one that cites by titles."""
-    return _ANY_RULE.sub("規則", text).replace(_NUMBER_ACT, "番号法")

@@ -9,12 +9,19 @@ from django.db.models.functions import Length
 from django.utils import timezone
 
 from common.repeated_reads import read_once
+from incidents.models import Incident
 from organization.models import Assignment, Role, User
 from organization.models.departments import Department, successors_on
 from printing.prose.filling import TO_FILL, letters
 
 _SCHOOL = re.compile("(学校|幼稚園|保育園|こども園|一貫校)$")
 _PERSONAL_LINE = re.compile(r"^(担当者|メール)[ 　:：]+(.*)$", re.MULTILINE)
+
+
+def printed_contact(incident: Incident, day: date) -> str:
+    """Return the 問合せ先 of a letter or a release. One that was typed whole has its number in the text."""
+    contact = contact_on(incident.contact, day)
+    return f"{contact}\n電話　{incident.telephone}".strip() if incident.telephone else contact
 
 
 @read_once

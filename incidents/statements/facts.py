@@ -1,6 +1,6 @@
 """書類の事実: what the sheets of a case are drafted from, read once for all their sections."""
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import date
 
@@ -20,6 +20,7 @@ from incidents.models import (
     Telling,
     TimelineEvent,
 )
+from incidents.models.quantities import count_words
 from incidents.statements.joint_releases import statements_about
 from incidents.timeline.printed_rows import Entry, in_order
 from organization.models.departments import successors_on
@@ -41,6 +42,7 @@ class Facts:
     is_one_person: bool = False
     has_unworded_lines: bool = False
     is_polite: bool = False  # `incidents.statements.outside.for_outside` has made them
+    has_polite_rows: bool = False  # and has put the timeline into です・ます too
     # Of the paper that is drafted: the law of a report, and `incidents.statements.form_items.details_of`.
     law: str = ""
     details: Mapping[str, str] = field(default_factory=dict)
@@ -48,6 +50,7 @@ class Facts:
     counts: Sequence[Quantity] = ()  # the affected figures
     kind: str = ""
     has_particulars: bool = False  # as the paper has
+    stored_keys: Collection[str] = ()  # of the paper's sections, once it is saved
 
     @property
     def last_day(self) -> PartialDate:
@@ -74,11 +77,9 @@ def facts_of(incident: Incident, day: date) -> Facts:
     """
     events = list(incident.events.in_use())
     shares = incident.departments.filter(is_removed=False).select_related("department__parent")
-    figures: dict[str, list[str]] = {counted: [] for counted in Counted.values}
     quantities = quantities_of(incident)
     persons = persons_of(quantities)
-    for one in quantities:
-        figures[one.counted].append(str(one))
+    figures = {counted: count_words(row for row in quantities if row.counted == counted) for counted in Counted.values}
     releases = statements_about(incident).as_of(day).filter(kind=StatementKind.PRESS_RELEASE)
     measures = list(incident.measures.in_use())
     return Facts(

@@ -30,7 +30,7 @@ from incidents.models import (
 )
 from incidents.publication.wording import MEDIA
 from incidents.statements import citing
-from incidents.statements.contacts import contact_on
+from incidents.statements.contacts import printed_contact
 from incidents.statements.facts import Facts
 from incidents.timeline import printed_rows
 from organization.models import Department
@@ -81,7 +81,7 @@ def details_of(statement: Statement, facts: Facts) -> dict[str, str]:
     articles = [NOTICE_ARTICLES[law] for law in laws if any(head.law == law for head in facts.heads)]
     return {
         LAW: "および".join(map(citing.in_full, articles)),
-        "contact": contact_on(incident.contact, facts.day) or _contact(),
+        "contact": printed_contact(incident, facts.day) or _contact(),
     }
 
 

@@ -1,17 +1,21 @@
-"""The facts as a letter or a press release tells them: no line of the department's timeline, and in です・ます."""
+"""The facts as a letter or a press release tells them: no line of the department's timeline, and in です・ます.
+
+A list is put into です・ます only if each of its lines can be. Otherwise all stay as typed, as the notes that they are.
+"""
 
 from collections.abc import Iterator, Sequence
 from copy import copy
 from dataclasses import replace
 
-from common.wareki import BLANK, PartialDate
-from incidents import occurrence
+from common.wareki import BLANK
 from incidents.models import Strand, Telling
-from incidents.publication.polite_style import CAUSE, MEASURE, polite
-from incidents.statements.composition import DONE, told_words
+from incidents.publication.polite_style import CAUSE, MEASURE, plain_sentences, polite
 from incidents.statements.facts import Facts
-from incidents.statements.particulars import unnamed
-from incidents.timeline.printed_rows import Entry, in_order
+from incidents.statements.telling_lines import official_line, public_line
+from incidents.timeline.printed_rows import Entry
+
+DONE = "（実施済み）"  # follows a measure; the past tense would misstate a practice that goes on
+MEASURES_LEAD = "再発防止策は、つぎのとおりです。"
 
 
 def for_outside(facts: Facts) -> Facts:
@@ -23,20 +27,31 @@ def for_outside(facts: Facts) -> Facts:
     for name in ("public_summary", "recovery_note", "secondary_damage_note", "remarks"):
         setattr(incident, name, polite(getattr(incident, name)))
     strands = {strand: list(_public_lines(lines)) for strand, lines in facts.strands.items()}
-    strands[Strand.COURSE] = _with_days(strands[Strand.COURSE], incident.occurred_on, incident.first_known_on)
-    measures = [_measure(one) + (DONE if one in facts.done_measures else "") for one in facts.measures]
-    return replace(facts, incident=incident, strands=strands, measures=measures, is_polite=True)
+    facts = replace(facts, incident=incident, strands=strands, measures=_measure_lines(facts), is_polite=True)
+    typed = [line.text for line in strands[Strand.COURSE] + strands[Strand.RESPONSE]]
+    typed += [telling.public_text for telling in facts.tellings]
+    if any(plain_sentences(polite(text)) for text in typed):
+        return facts
+    return _with_polite_rows(facts)
 
 
-def _with_days(course: list[Entry], occurred_on: PartialDate, known_on: PartialDate) -> list[Entry]:
-    """Add the days of occurrence and of discovery, where no line of the timeline has exactly that date."""
-    is_unknown = occurrence.is_unknown(occurred_on)
-    occurred = "事故が発生した時期は、分かっていません。" if is_unknown else "事故が発生しました。"
-    told = {occurrence.told(line.day) for line in course}
-    first = [Entry(occurred_on, "", occurred)] if occurred_on and occurrence.told(occurred_on) not in told else []
-    last = [Entry(known_on, "", "事故が判明しました。")] if known_on and known_on.told() not in told else []
-    undated = [line for line in course if not line.day]
-    return in_order([*undated, *first, *course[len(undated) :], *last])
+def _with_polite_rows(facts: Facts) -> Facts:
+    strands = {}
+    for strand, lines in facts.strands.items():
+        strands[strand] = [line._replace(text=polite(line.text)) for line in lines]
+    tellings = [copy(telling) for telling in facts.tellings]
+    for telling in tellings:
+        telling.public_text = polite(telling.public_text)
+    return replace(facts, strands=strands, tellings=tellings, has_polite_rows=True)
+
+
+def _measure_lines(facts: Facts) -> list[str]:
+    is_prose = not any(plain_sentences(_measure(text)) for text in facts.measures)
+    lines = [] if is_prose else [MEASURES_LEAD]
+    for text in facts.measures:
+        line = _measure(text) if is_prose else f"・{text}"
+        lines.append(line + DONE if text in facts.done_measures else line)
+    return lines
 
 
 def as_named(facts: Facts, text: str, *, with_measures: bool) -> Facts:
@@ -51,7 +66,7 @@ def before_repeats(all_facts: Sequence[Facts]) -> Iterator[Sequence[Facts]]:
     yield all_facts
     seen = set()
     for telling in sorted((row for facts in all_facts for row in facts.tellings), key=lambda row: row.pk):
-        words = told_words(unnamed(telling))
+        words = official_line(telling, hides_name=True)
         if words in seen:
             yield [
                 replace(facts, tellings=[row for row in facts.tellings if row.pk < telling.pk]) for facts in all_facts
@@ -61,10 +76,11 @@ def before_repeats(all_facts: Sequence[Facts]) -> Iterator[Sequence[Facts]]:
 
 def _wordings(telling: Telling) -> list[str]:
     return [
-        told_words(telling),
-        told_words(telling, True),
-        told_words(unnamed(telling), True),
-        told_words(unnamed(telling)),
+        official_line(telling),
+        official_line(telling, hides_name=True),
+        public_line(telling, hides_name=True, is_polite=False),
+        public_line(telling, hides_name=True, is_polite=True),
+        polite(official_line(telling, hides_name=True)),
     ]
 
 
@@ -77,4 +93,4 @@ def _public_lines(lines: Sequence[Entry]) -> Iterator[Entry]:
     for line in lines:
         day = line.day or day
         if text := line.text if line.public_text is None else line.public_text:
-            yield Entry(day, line.time, polite(text))
+            yield Entry(day, line.time, text)

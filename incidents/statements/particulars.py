@@ -1,10 +1,12 @@
-"""The facts that a paper's overview adds, because its layout has no section for them."""
+"""The sentences that a paper makes of an incident's fields: its days, its harm, and how the matter stands."""
 
 import re
 from collections.abc import Iterator
-from copy import copy
 
-from incidents.models import Audience, Channel, Incident, Reach, Recipient, Telling
+from incidents import occurrence
+from incidents.models import Channel, Incident, Recipient
+from incidents.models.choices import Harm, PaymentMeans
+from incidents.models.incidents import HARMS
 from incidents.publication.wording import OPEN_ADDRESSES, receivers_of
 from incidents.statements.facts import Facts
 
@@ -12,12 +14,6 @@ DELETION_REQUEST = (
     "該当のメールには、他の方のメールアドレスが表示されています。"
     "お手数ですが、転送や返信はせずに、削除してくださいますようお願いします。"
 )
-_PAYMENT_MEANS = {"預貯金口座": "口座|通帳|預金|貯金|キャッシュカード", "クレジットカード": "クレジット|クレカ"}
-_NEUTRAL_NAMES: dict[str, str] = {
-    Audience.PERSONS: "本人またはその関係者",
-    Audience.POLICE: "警察",
-    Audience.OTHER: "関係者",
-}
 
 
 def sentences(facts: Facts) -> Iterator[str]:
@@ -36,22 +32,48 @@ def without_receivers(text: str) -> str:
     return re.sub(r"\n(?:メールを受信した|受け取った)方は、[\d,]+名です。", "", text)
 
 
-def payment_advice(data_items: str) -> str:
-    """Name only the means of payment that are among the items, so that nobody fears for another."""
-    means = "や".join(name for name, pattern in _PAYMENT_MEANS.items() if re.search(pattern, data_items))
+def days_sentence(incident: Incident) -> str:
+    """Say when it happened and when it was found."""
+    if occurrence.is_unknown(incident.occurred_on):
+        occurred = "発生した時期は不明"
+    else:
+        occurred = f"発生したのは{incident.occurred_words}"
+    if incident.first_known_on:
+        return f"{occurred}で、{incident.first_known_on.told()}に判明しました。"
+    return f"{occurred}です。"
+
+
+def harm_predicate(incident: Incident) -> str:
+    """Return what follows 「個人情報」, such as 「が漏えいしたおそれがあります」; "" while no harm is recorded."""
+    certain = "および".join(label for name, label in HARMS.items() if getattr(incident, name) == Harm.YES)
+    feared = "または".join(label for name, label in HARMS.items() if getattr(incident, name) == Harm.FEARED)
+    if certain and feared:
+        return f"が{certain}しました。また、{feared}したおそれがあります"
+    if feared:
+        return f"が{feared}したおそれがあります"
+    return f"が{certain}しました" if certain else ""
+
+
+def payment_advice(incident: Incident) -> str:
+    """Name only the means of payment that is at risk, so that nobody fears for another."""
     request = "身に覚えのない取引がないかをご確認ください。"
-    return f"{means}に、{request}" if means else request
+    if incident.payment_means in ("", PaymentMeans.OTHER):
+        return request
+    return f"{incident.get_payment_means_display()}に、{request}"
+
+
+def may_have_leaked(incident: Incident) -> bool:
+    """Data that was only lost or damaged cannot be misused, so nobody is warned of that."""
+    if incident.leakage:
+        return incident.leakage != Harm.NO
+    return not incident.harm_words and incident.recipient != Recipient.NOBODY
+
+
+def warns_of_fraud(incident: Incident) -> bool:
+    """Return the office's choice. Where nobody was asked, as by a program, a possible leak has the warning."""
+    return may_have_leaked(incident) if incident.warns_of_fraud is None else incident.warns_of_fraud
 
 
 def for_commission(incident: Incident) -> Iterator[str]:
     if incident.recipient and incident.recipient != Recipient.NOBODY:
         yield f"漏えい先：{incident.get_recipient_display()}"
-
-
-def unnamed(telling: Telling) -> Telling:
-    """Return a copy without the department's own words for who was told, such as 本人の長女."""
-    neutral = copy(telling)
-    is_typed = telling.name and telling.name not in (*Reach.labels, telling.get_audience_display())
-    if is_typed or telling.audience == Audience.OTHER:
-        neutral.name = _NEUTRAL_NAMES.get(telling.audience, telling.name)
-    return neutral

@@ -16,6 +16,7 @@ from common.wareki import format_date
 from files import issued
 from incidents.audiences import sequels
 from incidents.models import LEAK_REPORTS, Statement, StatementKind, StatementSection, StatementStatus, Style
+from incidents.statements.joint_sections import CASE, layout_key
 from incidents.timeline import printed_rows
 from printing.letterhead import NO_SEAL, Letterhead
 from printing.prose.cleaning import clean
@@ -111,7 +112,7 @@ def _sections(given: Iterable[Mapping[str, str]], wording: Mapping[str, Any]) ->
     unnumbered = {spec["key"] for spec in wording["sections"] if not spec.get("number", True)} | {sequels.SECTION}
     for one in given:
         heading = one["heading"]
-        if heading:
+        if heading and layout_key(one["key"]) != CASE:
             is_counted = bool(numbers) and one["key"] not in unnumbered
             count += is_counted
             number = numbers[count - 1] if is_counted and count <= len(numbers) else ""
@@ -160,7 +161,7 @@ def _sheet(code: str, title: str, *kinds: StatementKind) -> Sheet:
         context=context,
         form_date=lambda statement: statement.paper_day,
         label=attrgetter("title"),
-        part_labels={"law": "根拠となる法令の条項"},
+        part_labels={"law": "根拠となる法令の条項", "harm": "漏えい、滅失または毀損の文"},
     )
 
 

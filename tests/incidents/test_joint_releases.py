@@ -58,7 +58,8 @@ def test_a_release_tells_of_all_its_incidents_and_each_department_reads_it_once_
     assert (clerk.get(told.url)["Location"], signed_in(Role.CLERK).get(told.url).status_code) == (page, 404)
     assert page in clerk.get(tab_url(second, "statements")).content.decode()
     pdf = b"".join(clerk.get(reverse("download_file", args=[release.file_id])))
-    assert fold("事案１　通知の誤送付 通知を別人に送付した。事案２　名簿の紛失 名簿を紛失した。") in fold(text_of(pdf))
+    for opening in ("事案１　通知の誤送付 通知を別人に送付した。", "事案２　名簿の紛失 名簿を紛失した。"):
+        assert fold(opening) in fold(text_of(pdf))
     edited(first, summary="後で分かったこと")
     assert "後で分かったこと" in office.get(page).content.decode()
     assert "後で分かったこと" not in clerk.get(page).content.decode()
@@ -72,7 +73,7 @@ def test_a_draft_follows_the_facts_of_every_incident(cases):
     given = {"kind": StatementKind.PRESS_RELEASE, "law": "", "paper_day": TODAY, "token": uuid.uuid4()}
     release = services.draft_statement(first, others=[second], actor=SYSTEM, **given)
     edited(second, summary="名簿は見つかった。")
-    assert [section.key for section in behind_the_facts(release)] == ["overview", "persons"]
+    assert [section.key for section in behind_the_facts(release)] == ["case-2", "persons-2"]
     cancel_incident(second, reason="事故ではなかった", actor=SYSTEM)
     with pytest.raises(NotJoinable, match="「名簿の紛失」は「取消」"):
         issued(release)

@@ -37,7 +37,7 @@ def test_a_draft_names_the_sentences_that_stay_as_typed(people):
     edit_measures(incident, values={"text": "2人体制"}, on=TODAY, actor=SYSTEM)
     release = drafted(incident, RELEASE, day=TODAY)
     shown = words(opened(people[0], incident, f"?paper={release.pk}"))
-    assert "：「件数が多かった」「2人体制」。" in shown
+    assert "：「件数が多かった」。" in shown
     assert "事情が分かる語（滞納）" in shown
     release = edited_paper(release, cause="照合しませんでした。", after="2人で行います。", data_items="氏名、金額")
     assert list(STATEMENTS.cautions(release)) == []
@@ -89,7 +89,7 @@ def test_no_page_leads_past_the_wording(people):
 
 
 def test_the_letter_says_what_to_watch_for_and_what_is_being_done(people):
-    incident = leak(cause="確認不足", risks_property=True, data_items="クレジットカード番号", **WORDED)
+    incident = leak(cause="確認不足", risks_property=True, payment_means="card", **WORDED)
     assert "検討中です" in texts(drafted(incident, LETTER, day=TODAY))["after"]
     edit_measures(incident, values={"text": "2人で宛先を確認する"}, on=TODAY, actor=SYSTEM)
     letter = texts(drafted(incident, LETTER, day=TODAY))
@@ -110,13 +110,13 @@ def test_a_line_of_the_timeline_reaches_the_press_only_as_it_was_rewritten(peopl
     office, incident = people[0], leak(**WORDED)
     lines = [event(incident, day, f"{MARK}{text}") for day, text in ((str(TODAY), "に謝罪"), ("", "から電話"))]
     release = drafted(incident, RELEASE, day=TODAY)
-    assert (MARK in str(texts(release)), "事故が判明しました。" in texts(release)["course"]) == (False, True)
+    assert MARK not in str(texts(release))
     shown = opened(office, incident, f"?paper={release.pk}")
     assert (
         send(office, shown, "この文で確定", telephone="1", **{f"line_{lines[1].pk}": "本人から連絡"}).status_code == 303
     )
     course = [line.partition("｜")[2] for line in texts(drafted(incident, RELEASE, day=TODAY))["course"].splitlines()]
-    assert course == ["事故が発生しました。", "事故が判明しました。", "本人から連絡がありました。"]
+    assert course == ["本人から連絡がありました。"]
     assert "この文で確定" not in words(opened(office, incident, f"?paper={release.pk}"))
     lines[1].refresh_from_db()
     edit_event(lines[1], values={"text": "別の経過"}, lock=lines[1].history.latest().history_id, actor=SYSTEM)
@@ -134,7 +134,7 @@ def test_papers_that_were_approved_together_are_issued_as_approved(people, order
         approval.approved(paper, desk)
     as_approved = list(map(texts, papers))
     assert [texts(issued(paper, TODAY, records_telling=True)) for paper in papers] == as_approved
-    assert "本人に通知しました。" in texts(drafted(incident, RELEASE, day=TODAY))["response"]
+    assert "対象の方に連絡しました。" in texts(drafted(incident, RELEASE, day=TODAY))["response"]
 
 
 def test_an_approved_letter_outlasts_a_new_measure_but_not_a_new_cause(people):

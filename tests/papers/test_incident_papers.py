@@ -33,6 +33,7 @@ def build():
     facts = CLEAR | {"occurred_on": "R6.5.1", "noticed_on": "R6.5.7", "actor": "contractor", "channel": "mail"}
     facts |= {"has_private_note": True, "leakage": "feared", "loss": "no", "damage": "no", "is_encrypted": False}
     facts |= {"recovery": "part", "secondary_damage": "none", "recipient": "other_person", "receivers": 3}
+    facts |= {"risks_property": True}
     incident = answered(known(figures="150名分", **facts), DAY, rule43_4="yes")
     publication = {"publication": "at_once", "published_on": "R6.5.20", "reportable_on": date(2024, 5, 13)}
     exemption = {"notice_exemption": "difficult", "substitute_measure": "掲示", "exempt_persons": 4}
@@ -101,6 +102,7 @@ BRIEF = "the list gives only what happened, when, to how many and why"
 FOR_COMMISSION = "only the Commission's form asks for it"
 OWN_WORDS = "the department's own words may name somebody"
 JUDGED = "the report states the heads that were judged from it"
+ADVICE = "telephone warns_of_fraud payment_means"
 HARM = "leakage loss damage recovery recovery_note secondary_damage secondary_damage_note remarks receivers"
 
 IN_LIST = Fields(
@@ -108,14 +110,15 @@ IN_LIST = Fields(
     says={"occurred_on": "6年5月", "cause_certainty": "（推定）", "department": "収納課"},
     left_out={
         OWN_WORDS: "title summary",
-        BRIEF: f"{HARM} data_items noticed_on public_title contact channel has_my_number risks_property is_encrypted",
+        BRIEF: f"{HARM} data_items noticed_on public_title contact channel has_my_number risks_property is_encrypted "
+        f"{ADVICE}",
         FOR_COMMISSION: "finder media recipient partner department_knew_on reportable_on reportable_reason "
         "notice_exemption substitute_measure exempt_persons",
         JUDGED: "has_special_care is_wrongful",
         INTERNAL: "receipt_year receipt_serial office_knew_on filed_on reported_on owes_publication owes_updates "
         "cause_code identifiability loss_record_kept activity personal_file outsourcing provision ended_on "
         "exemption_decided_on closed_under is_serious serious_reason serious_ground publication_ground cancel_reason "
-        "dismissed_knowing_on related_to hold_reason contract_version",
+        "dismissed_knowing_on related_to hold_reason contract_version item_additions item_removals",
     },
     steers={
         "it decides whether and in which state the incident is public": "status publication published_on "
@@ -124,11 +127,11 @@ IN_LIST = Fields(
     },
 )
 IN_RELEASE = IN_LIST.but(
-    shown=f"{HARM} data_items occurred_on noticed_on public_title contact has_my_number is_encrypted",
-    says={"channel": "メールを受信"},
+    shown=f"{HARM} data_items occurred_on noticed_on public_title contact has_my_number is_encrypted {ADVICE}",
+    says={"channel": "メールを受信", "cause_certainty": "推定"},
     left_out={"the office's summary and contact say it": "kind actor actor_note department"},
 )
-FOR_COUNCIL = IN_RELEASE.but(shown="department", left_out={"the council asks at its meeting": "contact"})
+FOR_COUNCIL = IN_RELEASE.but(shown="department", left_out={"the council asks at its meeting": f"contact {ADVICE}"})
 IN_LETTER = IN_RELEASE.but(
     shown="risks_property receipt_serial",
     says={"receipt_year": "年度第"},
@@ -138,12 +141,12 @@ IN_REPORT = IN_LETTER.but(
     shown="summary finder media recipient actor_note department_knew_on reportable_on reportable_reason "
     "substitute_measure exempt_persons",
     says={"notice_exemption": "代替措置を講じる", "actor": "委託事業者", "published_on": "5月20日"},
-    left_out={"it is for the persons and the press": "public_summary contact", JUDGED: "risks_property"},
+    left_out={"it is for the persons and the press": f"public_summary contact {ADVICE}", JUDGED: "risks_property"},
     steers={"each gives the name of the 委託先": "partner outsourcing contract_version"},
 )
 QUANTITY = Fields(
     shown="value unit of_what is_gross certainty",
-    steers={"what was only handled stands apart": "counted"},
+    steers={"what was only handled stands apart": "counted", "test_counts.py shows the total": "is_breakdown"},
     values={"certainty": ["about", "at_least"]},
 )
 NO_QUANTITY = QUANTITY.but(left_out={"a notice tells of its reader's own data": QUANTITY.shown})
@@ -155,9 +158,9 @@ EVENT = Fields(
 PUBLIC_EVENT = EVENT.but(shown="public_text", left_out={OWN_WORDS: "text"})
 NO_EVENT = EVENT.but(left_out={"it has no course of events": EVENT.shown})
 TELLING = Fields(
-    shown="name told_on means persons asked",
+    shown="name told_on means persons asked public_text",
     left_out={INTERNAL: "by_whom note letter"},
-    steers={"it selects the line and its verb": "audience reach"},
+    steers={"it selects the line and its verb": "audience reach is_commission report_kind"},
     values={"means": ["phone", "letter"]},
 )
 PUBLIC_TELLING = TELLING.but(left_out={OWN_WORDS: "name asked", FOR_COMMISSION: "means"})
@@ -188,7 +191,9 @@ FROM_FACTS = [
     LETTER,
     paper_variant(
         StatementKind.PRESS_RELEASE,
-        of_rows(IN_RELEASE.but(shown="risks_property"), QUANTITY, PUBLIC_EVENT, PUBLIC_TELLING, MEASURE),
+        of_rows(
+            IN_RELEASE.but(shown="risks_property"), QUANTITY, PUBLIC_EVENT, PUBLIC_TELLING.but(shown="means"), MEASURE
+        ),
     ),
     paper_variant(StatementKind.COUNCIL_REPORT, of_rows(FOR_COUNCIL, QUANTITY, EVENT, PUBLIC_TELLING, MEASURE)),
     Variant("public incident", "page:public_entry", public_entry, LISTED),

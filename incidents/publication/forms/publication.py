@@ -6,6 +6,7 @@ from django import forms
 from django.utils import timezone
 
 from common import municipality
+from common.explicit_answers import ask, was_asked
 from common.municipality import localize_lazy
 from common.text import row_number
 from common.validators import long_text, reason_text
@@ -13,7 +14,8 @@ from common.values.dates import Side
 from common.wareki import Precision, format_date
 from history.actions import typed_reason
 from incidents.duties.forms.tellings import MOST_PERSONS
-from incidents.models import Channel, Incident, Publication, Statement, Strand, TimelineEvent
+from incidents.models import Channel, Incident, Publication, Statement, Strand, Telling, TimelineEvent
+from incidents.models.choices import PaymentMeans
 from incidents.publication import wording
 from incidents.publication.publishing import HELD, PUBLISHING, names_in
 from incidents.publication.services.publishing import is_published
@@ -21,10 +23,10 @@ from incidents.statements.checks import has_former_contact
 from incidents.statements.contacts import contact_on, contact_unit
 from incidents.statements.facts import facts_of
 from incidents.statements.form_items import other_organ
+from incidents.statements.particulars import may_have_leaked, warns_of_fraud
+from incidents.statements.telling_lines import WORDED_BY_OFFICE
 from printing.prose.cleaning import clean
 from web.forms import CaseForm, LockedForm, day_box, text_box
-
-_TELEPHONE = "\n電話　"
 
 
 class SummaryForm(LockedForm):
@@ -113,6 +115,13 @@ class WordingForm(SummaryForm):
     offers_lines = forms.CharField(widget=forms.HiddenInput, required=False, initial="1")
     contact = text_box("問合せ先", 2, help_text="本人への通知とプレスリリースに記載します。")
     telephone = forms.CharField(label="問合せ先の電話番号", max_length=100)
+    payment_means = forms.ChoiceField(
+        label="悪用のおそれがある支払手段",
+        required=False,
+        choices=[("", "選択してください"), *PaymentMeans.choices],
+        help_text="身に覚えのない取引がないかを確認するよう、お願いする文に記載します。",
+    )
+    warns_of_fraud = forms.BooleanField(label="職員を名乗る不審な電話などへの注意を記載する", required=False)
     reason = forms.CharField(widget=forms.HiddenInput, required=False, validators=[reason_text])  # a released POST's
 
     def __init__(self, *args: Any, incident: Incident, **kwargs: Any) -> None:
@@ -120,13 +129,35 @@ class WordingForm(SummaryForm):
         events = incident.events.in_use().exclude(strand=Strand.USAGE) if incident.has_private_note else ()
         self.lines = {f"line_{event.pk}": event for event in events}
         self.line_fields = [name for number, event in enumerate(events, 1) for name in self._offer_line(event, number)]
-        heading = "プレスリリースに記載する経緯（チェックを入れた行と、書き直した行のみ、です・ます体で記載します）"
+        tellings = incident.tellings.in_use().filter(audience__in=WORDED_BY_OFFICE)
+        self.tellings = {f"telling_{telling.pk}": telling for telling in tellings}
+        for name, telling in self.tellings.items():
+            self._offer_telling(name, telling)
+        self.line_fields += self.tellings
+        self._ask_advice()
+        if incident.contact and not incident.telephone:
+            self.fields["telephone"].required = False
+            self.optional_notes = self.optional_notes | {"telephone": "問合せ先に記載がない場合に入力"}
+        heading = "プレスリリースに記載する経緯（チェックを入れた行と、書き直した行のみ記載します）"
         self.SECTIONS = ((heading, tuple(self.line_fields)),)
         if has_former_contact(incident):
             note = "組織改正のため、課名を改めています。課名、係名、所在地および電話番号を確認してください。"
             self.fields["contact"].help_text = note
         if not any(names_in(str(field.value() or "")) for field in self if field.name != "contact"):
             del self.fields["names_checked"]
+
+    def _ask_advice(self) -> None:
+        ask(self.fields["warns_of_fraud"], required=False)
+        if not (may_have_leaked(self.incident) or self.incident.warns_of_fraud):
+            del self.fields["warns_of_fraud"]
+        if not (may_have_leaked(self.incident) and self.incident.risks_property):
+            del self.fields["payment_means"]
+
+    def _offer_telling(self, name: str, telling: Telling) -> None:
+        label = "　".join(filter(None, [str(telling), telling.note]))
+        hint = "行ったことを入力します。例：警察に遺失届を提出"
+        self.fields[name] = text_box(label, 2, required=False, initial=telling.public_text, help_text=hint)
+        self.optional_notes = self.optional_notes | {name: "空欄の場合は、連絡したことのみ記載"}
 
     def _offer_line(self, event: TimelineEvent, number: int) -> list[str]:
         """Add the fields of one line, and return their names."""
@@ -149,7 +180,10 @@ class WordingForm(SummaryForm):
         return "" if given["offers_lines"] and is_untouched and not given.get(f"adopt_{name}", True) else given[name]
 
     def _facts(self) -> dict[str, object]:
-        facts = {"receivers": self.cleaned_data["receivers"]} if "receivers" in self.data else {}
+        sent = {"receivers", "telephone", "payment_means"} & self.fields.keys() & self.data.keys()
+        facts = {name: self.cleaned_data[name] for name in sent}
+        if "warns_of_fraud" in self.fields and was_asked(self, "warns_of_fraud"):
+            facts["warns_of_fraud"] = self.cleaned_data["warns_of_fraud"]
         way = self.cleaned_data.get("way")
         if way in (Channel.MAIL, Channel.MAIL_CC) and self.incident.channel in ("", Channel.MAIL):
             facts["channel"] = way
@@ -163,7 +197,7 @@ class WordingForm(SummaryForm):
     def of(cls, incident: Incident) -> dict[str, Any]:
         """The office's wording, else the proposal; the contact is the first 所管 until another is named."""
         ours, names = municipality.current(), facts_of(incident, timezone.localdate()).departments
-        contact, _, telephone = contact_on(incident.contact, timezone.localdate()).partition(_TELEPHONE)
+        contact = contact_on(incident.contact, timezone.localdate())
         organ = other_organ(Statement(incident=incident)) or ours.name
         unit = contact_unit(names or [ours.office])
         return {
@@ -171,17 +205,21 @@ class WordingForm(SummaryForm):
             "public_summary": wording.public_words(incident),
             "contact": contact or f"{f'{organ}　{unit}'.strip()}\n{ours.address}".strip(),
             "receivers": incident.receivers,
-            "telephone": telephone.replace("\n", "　"),
+            "telephone": incident.telephone,
+            "payment_means": incident.payment_means,
+            "warns_of_fraud": warns_of_fraud(incident) if wording.is_worded(incident) else incident.warns_of_fraud,
             "lock": incident.lock,
         }
 
     def arguments(self) -> dict[str, Any]:
         """The service's arguments."""
-        apart = {*self.line_fields, "offers_lines", "receivers"}
+        apart = {*self.line_fields, "offers_lines", "receivers", "telephone", "payment_means", "warns_of_fraud"}
         given = {name: value for name, value in super().arguments().items() if name not in apart}
         given["lines"] = {row.pk: self._confirmed_line(name) for name, row in self.lines.items() if name in self.data}
         given["facts"] = self._facts()
-        given["contact"] = clean(given["contact"]) + _TELEPHONE + given.pop("telephone")
+        if tellings := {row.pk: self.cleaned_data[name] for name, row in self.tellings.items() if name in self.data}:
+            given["tellings"] = tellings
+        given["contact"] = clean(given["contact"])
         return given | {"public_summary": clean(given["public_summary"])}
 
 

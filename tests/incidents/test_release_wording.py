@@ -1,0 +1,138 @@
+"""A release and a letter read like a municipality's own, and print only what the fields say."""
+
+import uuid
+
+import pytest
+from django.urls import reverse
+
+from history.writing import SYSTEM
+from incidents.cases.services.measures import edit_measures
+from incidents.models import Incident, Statement, StatementKind, StatementSection, Telling
+from incidents.statements.checks import drafted_now
+from incidents.statements.services import draft_statement
+from tests.incidents.pages import boxes
+from tests.incidents.test_desk import TODAY, _people, leak, opened, send
+from tests.incidents.test_statements import drafted, event
+from tests.wards import shared
+
+pytestmark = pytest.mark.django_db
+
+LETTER, RELEASE = StatementKind.NOTICE, StatementKind.PRESS_RELEASE
+WORDED = {"public_title": "通知の誤送付", "public_summary": "通知を誤って郵送しました。", "contact": "収納課"}
+_rows, people = shared(_people)
+
+
+def told(incident, audience="persons", **values):
+    row = Telling(incident=incident, audience=audience, told_on=str(TODAY), **values)
+    return row.store_as(SYSTEM, action="load_demo")
+
+
+def printed(incident, kind=RELEASE):
+    paper = Statement(incident=Incident.objects.get(pk=incident.pk), kind=kind, paper_day=TODAY, has_particulars=True)
+    return {section.key: section.text for section in drafted_now(paper) if section.text}
+
+
+def lines_of(text):
+    return [line.rpartition("　")[2] for line in text.splitlines()]
+
+
+def test_it_opens_with_what_happened_and_the_apology(people):
+    incident = leak(leakage="feared", recovery="all", **WORDED)
+    release = printed(incident)
+    assert list(release)[:4] == ["when", "where", "overview", "apology"]
+    summary, days = release["overview"].splitlines()
+    assert summary == WORDED["public_summary"]
+    assert days == f"発生したのは{incident.occurred_words}で、{incident.first_known_on.told()}に判明しました。"
+    assert release["state"] == "対象の個人情報が漏えいしたおそれがあります。\n対象の個人情報は、全て回収済みです。"
+    assert "course" not in release
+    letter = printed(incident, LETTER)
+    assert letter["lead"].startswith("このたび、つぎのとおり、皆様の個人情報が漏えいしたおそれがあります。ご迷惑")
+    assert all(line.endswith(("す。", "た。")) for line in letter["overview"].splitlines())
+
+
+def test_a_telling_has_no_internal_word_and_no_act_that_nobody_entered(people):
+    incident = leak(**WORDED)
+    told(incident, means="visit", persons=1)
+    told(incident, means="letter", persons=5, reach="told", name="通知済みの本人")
+    told(incident, "state", is_commission=True, report_kind="prompt", means="form", note="確報は後日")
+    police = told(incident, "police", name="見本警察署", note="遺失届を提出")
+    assert lines_of(printed(incident)["response"]) == [
+        "対象の方（1名）を訪問して説明しました。",
+        "対象の方（5名）に改めて文書で通知しました。",
+        "個人情報保護委員会に速報を提出しました。",
+        "警察に連絡しました。",
+    ]
+    url = reverse("word_incident", args=[incident.pk])
+    typed = boxes(people[0], url) | {f"telling_{police.pk}": "警察に遺失届を提出"}
+    assert people[0].post(url, typed).status_code == 303
+    assert lines_of(printed(incident)["response"])[-1] == "警察に遺失届を提出しました。"
+
+
+def test_a_telling_is_printed_whatever_the_timeline_says_on_its_day(people):
+    """Row I22."""
+    incident = leak(**WORDED)
+    event(incident, str(TODAY), "職員2名に聞き取り")
+    event(incident, str(TODAY), "本人から電話")
+    told(incident, means="phone", persons=36)
+    assert "本人（36名）に通知" in printed(incident, StatementKind.COUNCIL_REPORT)["response"]
+
+
+def test_a_list_is_in_one_style_throughout(people):
+    incident = leak(**WORDED)
+    told(incident, means="phone", persons=36)
+    event(incident, str(TODAY), "内部", public_text="書類を回収", is_worded=True)
+    edit_measures(incident, values={"text": "研修を行う"}, on=TODAY, actor=SYSTEM)
+    release = printed(incident)
+    assert release["course"].endswith("書類を回収しました。")
+    assert release["after"] == "研修を行います。"
+    event(incident, str(TODAY), "内部", public_text="委託先から区に連絡", is_worded=True)
+    edit_measures(incident, values={"text": "2人体制"}, on=TODAY, actor=SYSTEM)
+    release = printed(incident)
+    assert "。" not in release["course"] + release["response"]
+    assert release["after"].splitlines() == ["再発防止策は、つぎのとおりです。", "・研修を行う", "・2人体制"]
+
+
+def test_the_warning_the_means_of_payment_and_the_telephone_are_answers(people):
+    office = people[0]
+    incident = leak(risks_property=True, data_items="口座振替の有無、カード番号")
+    letter = drafted(incident, LETTER, day=TODAY)
+    typed = {
+        "what": "一覧",
+        "way": "lost",
+        "contact": "電話相談係",
+        "telephone": "03-0000-0000",
+        "payment_means": "card",
+    }
+    assert send(office, opened(office, incident, f"?paper={letter.pk}"), "この文で確定", **typed).status_code == 303
+    assert Incident.objects.get().telephone == "03-0000-0000"
+    for kind in (LETTER, RELEASE):
+        paper = printed(incident, kind)
+        assert paper["advice"] == "クレジットカードに、身に覚えのない取引がないかをご確認ください。"
+        assert paper["contact"] == "電話相談係\n電話　03-0000-0000"
+    url = reverse("word_incident", args=[incident.pk])
+    office.post(url, boxes(office, url) | {"warns_of_fraud": "on", "warns_of_fraud-asked": "1"})
+    assert "不審な電話" in printed(incident)["advice"]
+
+
+def joint_release():
+    first = leak(cause="確認不足", **WORDED)
+    second = leak(cause="盗難", **WORDED | {"public_title": "名簿の盗難", "public_summary": "名簿が盗まれました。"})
+    given = {"kind": RELEASE, "law": "", "paper_day": TODAY, "token": uuid.uuid4()}
+    return draft_statement(first, others=[second], actor=SYSTEM, **given)
+
+
+def test_two_incidents_stand_one_after_the_other(people):
+    whole = "\n".join(f"{section.heading}\n{section.text}" for section in joint_release().sections.all())
+    order = ["「通知の誤送付」、「名簿の盗難」の2件", "お詫び", "事案１", "郵送しました", "確認不足", "検討中"]
+    order += ["事案２", "盗まれました", "盗難によるものです", "収納課"]
+    places = [whole.index(words) for words in order]
+    assert places == sorted(places)
+    assert whole.count("お詫び") == whole.count("収納課") == 1
+
+
+def test_a_draft_of_an_earlier_version_loses_no_fact_to_the_new_arrangement(people):
+    release = joint_release()
+    Incident.objects.last().store_as(SYSTEM, action="load_demo", recovery="all")
+    StatementSection(statement=release, key="overview", text="概要").save_as(SYSTEM, action="load_demo")
+    now = {section.key: section.text for section in drafted_now(Statement.objects.get())}
+    assert [words in now["overview"] for words in ("郵送しました", "全て回収済み", "盗まれました")] == [True] * 3

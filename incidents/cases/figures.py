@@ -36,7 +36,7 @@ _AFTER = re.compile(
     r"(?P<unit>[^\W\d_]*?)(?P<per>分)?(?:(?P<least>以上)|(?P<most>以下|以内|の一部)|(?P<about>程度|ほど|前後))?"
 )
 # 668名分(対象者650名分、送付先18名分)
-_BREAKDOWN = re.compile(r"(?P<whole>[^()]*(?:[名人]分?(?:以上)?|人数不明))\((?P<parts>[^()]+)\)")
+_BREAKDOWN = re.compile(r"(?P<whole>[^()]*(?:[0-9万千][名人]分?(?:以上)?|人数不明))\((?P<parts>[^()]+)\)")
 # A usual unit, then what the next figure counts: 児童3名保護者2名. One letter more is another unit: 2部署3名.
 _RUN_ON = re.compile(rf"(?P<own>(?>(?:{'|'.join(UNITS)})分?(?:以上|以下|程度)?))(?P<next>.{{2,}})")
 _MARKS_OF_NEXT = re.compile(rf"(?:合?計)?(?:延べ?)?(?:{_AT_MOST})?(?:{_ABOUT})?\Z")
@@ -81,7 +81,7 @@ def read(text: str, unit: str = "") -> Read[list[Figure]]:
 
 
 def read_whole(text: str, stored: str = "") -> list[Figure]:
-    """`read` for the text that a program posts, which drops nothing: ValueError says what can be entered. A `stored` line may stay."""
+    """`read` for a program's POST, which drops nothing: ValueError says what to send. A `stored` line may stay."""
     try:
         found = parse(text)
     except ValueError:

@@ -56,7 +56,7 @@ def test_it_is_thrown_away_by_who_does_not_want_it(ward, form):
 
 def test_it_does_not_take_the_place_of_what_somebody_saved_since(ward):
     clerk, office = ward.window("suishin-tanto"), ward.window("kokai-tanto")
-    report(clerk, "2名分")
+    report(clerk, "2")
     clerk.get_by_role("link", name="事故を編集").first.click()
     clerk = reopened(ward, clerk, "担当の書きかけ")
     office.goto(clerk.url)

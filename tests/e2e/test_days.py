@@ -64,7 +64,7 @@ def test_the_clerk_mends_a_returned_file_answers_for_a_period_reports_an_inciden
     page.get_by_role("link", name="事業の継続を回答する").click()
     with page.expect_navigation():
         page.get_by_role("button", name="終了する").click()
-    incident.report(page, "2名分")
+    incident.report(page, "2")
     create_proposal(page, "あすつづきを書く案件")
 
     open_from_the_menu(page, "ホーム")

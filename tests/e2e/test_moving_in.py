@@ -308,7 +308,7 @@ def carry_a_request(city, clerk, office):
 
 
 def carry_an_incident(city, clerk, office):
-    incident.report(clerk, "101名分")
+    incident.report(clerk, "101")
     incident.take_over(office)
     incident.answer(office, "101")
     law = "個人情報の保護に関する法律第68条第1項"

@@ -41,6 +41,13 @@ def by_number(*quantities):
         ([persons(100, certainty=Certainty.AT_LEAST)], UNKNOWN),
         ([persons(5, certainty=Certainty.AT_LEAST)], UNKNOWN),
         ([persons(101, certainty=Certainty.AT_LEAST)], YES),
+        ([persons(101, certainty=Certainty.AT_MOST)], YES),
+        ([persons(100, certainty=Certainty.AT_MOST)], NO),
+        ([persons(90, certainty=Certainty.AT_MOST_ABOUT)], UNKNOWN),
+        ([persons(60, is_breakdown=False), persons(60, of_what="児童", is_breakdown=True)], NO),
+        ([persons(60), persons(60, of_what="うち児童")], NO),
+        ([persons(60, of_what="児童", is_breakdown=False), persons(41, of_what="保護者", is_breakdown=False)], YES),
+        ([persons(1, is_breakdown=False), persons(1, unit="通", is_breakdown=False)], NO),  # entered as the total
         ([persons(276, counted=Counted.HANDLED), persons(36)], NO),
         ([persons(150, is_gross=True)], UNKNOWN),
         ([persons(150, unit="件")], UNKNOWN),

@@ -51,6 +51,7 @@ from tests.incidents.factories import reported
         ("不明（調査中）", [unknown()]),
         ("調査中", [unknown()]),
         ("5件（人数は調査中）", [Figure(5, "件"), unknown("名分")]),
+        ("氏名（2名分）", [Figure(2, "名分", "氏名")]),
         ("名簿（2名分）", [Figure(2, "名分", "名簿")]),
         ("対象者数は不明", [unknown("名分")]),
         ("2箱（人数不明）", [Figure(2, "箱"), unknown("名分")]),

@@ -18,6 +18,8 @@ from web.forms import CaseForm, text_box
 SPARE_ROWS = 6  # the stylesheet shows one at a time
 _MOST_ROWS = 100
 _COLUMNS = ("kind", "what", "value", "unit", "certainty")
+# A further row prints as it is typed, so it has no qualifier until one is chosen.
+_QUALIFIERS = [("", "（なし）"), *(one for one in Certainty.choices if one[0] != Certainty.EXACT)]
 _ROW_FIELD = re.compile(r"count_([0-9]{1,3})_(?:kind|what|value|unit|certainty)")
 # The fields in which a program written for an earlier release sends the figures as text.
 _TEXT_FIELDS = {"quantities": "件数・人数", "handled": "取扱数"}
@@ -86,6 +88,7 @@ class CountForm(CaseForm):
             fields[name].initial = value
         self.count_names = list(fields)
         self.optional_notes = self.optional_notes | dict.fromkeys(self.count_names[1:], "")
+        self.optional_notes["persons_certainty"] = "人数を入力した場合は必須"
         self.fields |= fields
         for name in _TEXT_FIELDS.keys() & self.data.keys():
             self.fields[name] = text_box(_TEXT_FIELDS[name], 2, required=False)
@@ -137,7 +140,7 @@ class CountForm(CaseForm):
         if not set(self.changed_data) & set(self.count_names):
             affected = [figures.of(row) for row in self._stored(Counted.AFFECTED)]
             return affected, [figures.of(row) for row in self._stored(Counted.HANDLED)]
-        whole = self._figure("persons", "persons_certainty", PERSONS)
+        whole = self._whole()
         parts, others, handled = [], [], []
         for number in self.row_numbers:
             figure = self._row_figure(f"count_{number}", whole)
@@ -152,6 +155,19 @@ class CountForm(CaseForm):
                 others.append(figure._replace(is_gross=kind == RowKind.GROSS))
         return [*filter(None, [whole]), *parts, *others], handled
 
+    def _whole(self) -> Figure | None:
+        """Return the total of persons, or None where it was left open or is refused."""
+        value, certainty = self.cleaned_data["persons"], self.cleaned_data["persons_certainty"]
+        if value is None and (not certainty or (certainty == Certainty.EXACT and self._has_breakdown())):
+            return None
+        if not certainty:
+            self.add_error("persons_certainty", "対象の人数が確定した数かどうかを、人数の確度で選択してください。")
+            return None
+        return self._figure("persons", "persons_certainty", PERSONS)
+
+    def _has_breakdown(self) -> bool:
+        return any(self.cleaned_data[f"count_{number}_kind"] == RowKind.BREAKDOWN for number in self.row_numbers)
+
     def _figure(self, value_name: str, certainty_name: str, unit: str, of_what: str = "") -> Figure | None:
         value = self.cleaned_data[value_name]
         certainty = self.cleaned_data[certainty_name] or Certainty.EXACT
@@ -160,8 +176,7 @@ class CountForm(CaseForm):
             self.add_error(value_name, f"「不明」の場合は、{label}を空欄にしてください。概数は「約」を選択します。")
             return None
         if value is None and certainty != Certainty.UNKNOWN:
-            if certainty != Certainty.EXACT or value_name != "persons":
-                self.add_error(value_name, f"{label}を入力してください。分からない場合は「不明」を選択します。")
+            self.add_error(value_name, f"{label}を入力してください。分からない場合は「不明」を選択します。")
             return None
         return Figure(value, unit, of_what, certainty, is_breakdown=False)
 
@@ -198,14 +213,17 @@ def _row_fault(kind: str, value: int | None, unit: str, whole: Figure | None) ->
     return None
 
 
-def _certainty_field(label: str) -> forms.ChoiceField:
-    return forms.ChoiceField(label=label, choices=Certainty.choices, required=False, initial=Certainty.EXACT.value)
-
-
 def _person_fields() -> dict[str, forms.Field]:
-    persons = CountField("対象の人数", help_text="情報が漏えい等した本人の数。一部のおそれなら「最大」を選択します。")
+    persons = CountField("対象の人数", help_text="情報が漏えい等した（おそれのある）本人の数")
     persons.template_name = "incidents/_count_fields.html"
-    return {"persons": persons, "persons_certainty": _certainty_field("人数の確度")}
+    certainty = forms.ChoiceField(
+        label="人数の確度",
+        choices=Certainty.choices,
+        required=False,
+        widget=forms.RadioSelect,
+        help_text="そのうちの一部で、誰かを特定できない場合は「最大」です。",
+    )
+    return {"persons": persons, "persons_certainty": certainty}
 
 
 def _row_fields(number: int) -> dict[str, forms.Field]:
@@ -215,7 +233,7 @@ def _row_fields(number: int) -> dict[str, forms.Field]:
         "what": forms.CharField(label=f"{row}名称", max_length=figures.LONGEST_WHAT, required=False),
         "value": CountField(f"{row}数"),
         "unit": forms.CharField(label=f"{row}単位", max_length=20, required=False),
-        "certainty": _certainty_field(f"{row}確度"),
+        "certainty": forms.ChoiceField(label=f"{row}約・最大等", choices=_QUALIFIERS, required=False),
     }
     return {f"count_{number}_{column}": field for column, field in fields.items()}
 
@@ -253,4 +271,5 @@ def _initial_row(row: Quantity) -> dict[str, object]:
         unit = ""
     else:
         kind = RowKind.OTHER_UNIT
-    return {"kind": kind.value, "what": what, "value": row.value, "unit": unit, "certainty": row.certainty}
+    qualifier = "" if row.certainty == Certainty.EXACT else row.certainty
+    return {"kind": kind.value, "what": what, "value": row.value, "unit": unit, "certainty": qualifier}

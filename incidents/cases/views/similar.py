@@ -19,6 +19,7 @@ from incidents.cases.views.answering import (
     with_parts,
 )
 from incidents.models import Incident
+from incidents.models.quantities import count_words
 from web.columns import Column
 from web.lists import ListView
 
@@ -28,8 +29,11 @@ FEW = 3
 def similar_panel(request: HttpRequest, incident: Incident) -> dict[str, Any]:
     """類似の事故: the likest few with the reasons, how many more there are, and how often the same happened."""
     found = similar_to(incident, incident.shares, request.user)
+    rows = list(with_parts(found.rows)[:FEW])
+    for row in rows:
+        row.count_words = count_words(row.counts)
     return {
-        "similar": [(row, found.reasons(row)) for row in with_parts(found.rows)[:FEW]],
+        "similar": [(row, found.reasons(row)) for row in rows],
         "similar_more": max(0, found.rows.count() - FEW),
         "repeats": [one for one in repeats(incident, incident.shares, request.user) if one.times > 1],
     }

@@ -1,0 +1,68 @@
+"""A department's report says whether the persons were told, and can give all that the judgement needs."""
+
+import pytest
+from django.urls import reverse
+from django.utils import timezone
+
+from incidents.duties.standing import duties_of
+from incidents.models import Audience, DutyReply, Incident, Means, Reach, Recovery
+from organization.models import Role
+from tests.incidents.factories import IncidentKindFactory
+from tests.incidents.pages import boxes, signed_in
+from tests.incidents.test_steps import CLEAR
+from tests.organization.factories import DepartmentFactory
+
+pytestmark = pytest.mark.django_db
+
+VISIT = {"persons_told": "apologised", "told_means": "visit", "told_on": "R6.5.10"}
+
+
+def report(**typed):
+    department = DepartmentFactory()
+    clerk, url = signed_in(Role.CLERK, department), reverse("report_incident")
+    facts = {"title": "負担割合証の誤送付", "summary": "別人に送付", "occurred_on": "R6.5.9", "noticed_on": "R6.5.10"}
+    facts |= {"department": department.pk, "actor": "ward", "kind": IncidentKindFactory().pk}
+    facts |= {"persons": "2", "persons_certainty": "exact"}
+    return clerk.post(url, boxes(clerk, url) | facts | typed)
+
+
+@pytest.mark.parametrize(("answer", "reach"), [("apologised", ""), ("explained", Reach.OWED)])
+def test_a_department_that_knows_everything_leaves_the_office_nothing_to_type(answer, reach):
+    envelopes = {"count_1_kind": "other", "count_1_value": "1", "count_1_unit": "通"}
+    known = {"cause": "確認不足", "recovery": "all", "recovery_note": "訪問して回収しました。"}
+    report(**dict.fromkeys(CLEAR, "no") | envelopes | known | VISIT | {"persons_told": answer})
+    incident = Incident.objects.get()
+    telling = incident.tellings.get()
+    assert (telling.audience, telling.means, telling.persons, telling.reach) == (
+        Audience.PERSONS,
+        Means.VISIT,
+        2,
+        reach,
+    )
+    assert (incident.cause, incident.recovery, incident.recovery_note) == (
+        "確認不足",
+        Recovery.ALL,
+        known["recovery_note"],
+    )
+    asked = duties_of(incident, timezone.localdate()).questions
+    assert {one.suggestion.reply for one in asked if one.head.code != "rule43-5"} == {DutyReply.NO}
+
+
+def test_details_that_the_page_has_hidden_again_store_no_telling():
+    report(**VISIT | {"persons_told": ""})
+    assert not Incident.objects.get().tellings.exists()
+
+
+@pytest.mark.parametrize(
+    ("typed", "field"),
+    [
+        ({"told_means": ""}, "told_means"),
+        ({"told_on": ""}, "told_on"),
+        ({"told_on": "R6.5.1"}, "told_on"),
+        ({"told_persons": "3"}, "told_persons"),
+        ({"persons_told": "explained", "persons_certainty": "at_most"}, "told_persons"),
+    ],
+)
+def test_an_impossible_telling_is_refused_with_the_whole_report(typed, field):
+    assert list(report(**VISIT | typed).context["form"].errors) == [field]
+    assert not Incident.objects.exists()

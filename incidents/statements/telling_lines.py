@@ -21,7 +21,7 @@ _ACTS: dict[str, str] = {
 def official_line(telling: Telling, *, hides_name: bool = False) -> str:
     """Return it for the Commission or the council: 「本人（36名）に通知」, 「個人情報保護委員会に報告（速報）」."""
     addressee = _addressee(telling, hides_name)
-    if telling.public_text:
+    if telling.public_text and telling.audience in WORDED_BY_OFFICE:
         return telling.public_text
     if telling.reach == Reach.UNDELIVERED:
         return f"{addressee}{_number(telling)}への通知が不達"
@@ -37,7 +37,7 @@ def official_line(telling: Telling, *, hides_name: bool = False) -> str:
 
 def public_line(telling: Telling, *, hides_name: bool, is_polite: bool) -> str:
     """Return it for a press release, without the office's names for the groups of persons."""
-    if telling.public_text:
+    if telling.public_text and telling.audience in WORDED_BY_OFFICE:
         return telling.public_text
     if telling.reach == Reach.UNDELIVERED:
         ending = "届きませんでした。" if is_polite else "未着"

@@ -46,7 +46,7 @@ SHOWN: dict[str, tuple[str, ...]] = {
         "incidents.TimelineEvent.incident",
         "incidents.Telling.incident",
         "incidents.Measure.incident",
-    ),  # fmt: skip
+    ),
     **dict.fromkeys(["settle_severity", "publish_incident", "publish_batch", "publish_yearly_table"], _INCIDENT),
     "issue_statement": _STATEMENT,
     "decide_request": _REQUEST,

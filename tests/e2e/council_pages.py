@@ -40,6 +40,7 @@ from tests.e2e.councils import a_meeting
 from tests.e2e.page import Page
 from tests.files.gate.uploads import distributed_without_gate, outside
 from tests.incidents.factories import answered, known, reported, spread
+from tests.incidents.test_plain_incident import plain
 from tests.records.factories import accepted, withdrawn
 
 
@@ -190,6 +191,7 @@ def incidents():
         Page("remove_measure", "kokai-tanto", [incident.pk, measure.pk]),
         Page("report_measure", "suishin-tanto", [measure.pk]),
         Page("close_incident", "kokai-tanto", [owed.pk]),
+        Page("settle_incident", "kokai-tanto", [plain().pk]),
         Page("reopen_incident", "kokai-tanto", [closed.pk]),
         Page("undo_incident_acceptance", "kokai-tanto", [owed.pk]),
         Page("undo_incident_cancellation", "kokai-tanto", [cancelled.pk]),

@@ -134,7 +134,7 @@ def test_papers_that_were_approved_together_are_issued_as_approved(people, order
         approval.approved(paper, desk)
     as_approved = list(map(texts, papers))
     assert [texts(issued(paper, TODAY, records_telling=True)) for paper in papers] == as_approved
-    assert "対象の方に連絡しました。" in texts(drafted(incident, RELEASE, day=TODAY))["response"]
+    assert "対象の方に文書で通知しました。" in texts(drafted(incident, RELEASE, day=TODAY))["response"]
 
 
 def test_an_approved_letter_outlasts_a_new_measure_but_not_a_new_cause(people):

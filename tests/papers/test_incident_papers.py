@@ -130,6 +130,7 @@ IN_RELEASE = IN_LIST.but(
     shown=f"{HARM} data_items occurred_on noticed_on public_title contact has_my_number is_encrypted {ADVICE}",
     says={"channel": "メールを受信", "cause_certainty": "推定"},
     left_out={"the office's summary and contact say it": "kind actor actor_note department"},
+    values={"warns_of_fraud": [False], "payment_means": ["account", "card", "both"]},
 )
 FOR_COUNCIL = IN_RELEASE.but(shown="department", left_out={"the council asks at its meeting": f"contact {ADVICE}"})
 IN_LETTER = IN_RELEASE.but(
@@ -158,9 +159,9 @@ EVENT = Fields(
 PUBLIC_EVENT = EVENT.but(shown="public_text", left_out={OWN_WORDS: "text"})
 NO_EVENT = EVENT.but(left_out={"it has no course of events": EVENT.shown})
 TELLING = Fields(
-    shown="name told_on means persons asked public_text",
+    shown="name told_on means persons asked",
     left_out={INTERNAL: "by_whom note letter"},
-    steers={"it selects the line and its verb": "audience reach is_commission report_kind"},
+    steers={"it selects the line and its verb": "audience reach is_commission report_kind public_text"},
     values={"means": ["phone", "letter"]},
 )
 PUBLIC_TELLING = TELLING.but(left_out={OWN_WORDS: "name asked", FOR_COMMISSION: "means"})

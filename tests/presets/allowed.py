@@ -47,6 +47,7 @@ EVENT_BUTTONS = {
     ("report_measure", "完了を報告"): "Measure.done_on",
     ("review_new_facts", "内容を確認した"): "",
     ("settle_audit", "結果を確定"): "",
+    ("settle_incident", "この内容で受け付けて終了"): "DutyAnswer.answered_on Incident.ended_on",
     ("settle_request_correction", "補正を受け付けた"): "RequestCorrection.corrected_on",
     ("stay_disclosure", "執行停止を登録"): "AppealEvent.happened_on",
     ("tell_third_party", "通知した日を登録"): "ThirdParty.told_on",

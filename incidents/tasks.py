@@ -11,8 +11,9 @@ from django.urls import reverse, reverse_lazy
 
 from common.publication import awaits_upload
 from history.models import TrackedModel
+from incidents.audiences.accounts import PUBLIC
 from incidents.audiences.messages import logs_of
-from incidents.audiences.updates import Update, paper_updates, public_updates, watched
+from incidents.audiences.updates import Update, updates_of, watched
 from incidents.cases.narrowing import TO_FINISH, TO_REPORT
 from incidents.cases.promises import unknown_items
 from incidents.cases.rechecks import PUBLISHED_TABLES, outdated, to_judge
@@ -36,6 +37,7 @@ from incidents.models import (
     TimelineEvent,
     YearlyTable,
 )
+from incidents.plain.conditions import looks_plain
 from incidents.publication.publishing import overtaken, periods, policy_on, suggestion, unpublished
 from organization.models import Role
 from web.tasks import Calendar, Due, Task, TaskSource, department_names, register
@@ -115,9 +117,16 @@ def _next_day(duties: Duties) -> date | None:
     return min((deadline.last for deadline in duties.awaited), default=None)
 
 
+def _acceptance(case: Incident, duties: Duties) -> dict[str, str]:
+    if looks_plain(case, duties):
+        url = reverse("settle_incident", args=[case.pk])
+        return {"verb": "事故の報告を確認して終了する", "button": IncidentsToAccept.button, "step_url": url}
+    return {"verb": IncidentsToAccept.verb, "button": IncidentsToAccept.button}
+
+
 def _step(case: Incident, duties: Duties) -> dict[str, str]:
     if case.status == IncidentStatus.REPORTED:
-        return {"verb": IncidentsToAccept.verb, "button": IncidentsToAccept.button}
+        return _acceptance(case, duties)
     if not duties.is_known or duties.lacks_the_day:
         return {"verb": "発覚日を入力して対応する"}
     if any(deadline.kind == StatementKind.PROMPT for deadline in duties.running):
@@ -153,6 +162,10 @@ class IncidentsToAccept(Incidents):
     actions = ("accept_incident",)
     list_url = reverse_lazy("incident_list", query={"status": IncidentStatus.REPORTED})
     has_further_steps = True
+
+    def tasks(self, items: list[Incident]) -> list[Task]:
+        duties = _duties(self, items)
+        return [replace(self.task(case), **_acceptance(case, duties[case])) for case in items]
 
 
 @register
@@ -328,26 +341,8 @@ class HeldPublications(TaskSource):
 
 
 @register
-class PublicationsToCorrect(TaskSource):
-    code, title, order = "publication_corrections", "公表した内容と異なる事故", 15
-    verb, button, form, assumed_days = "事故の公表内容を訂正する", "訂正", "decide_publication", 0
-    actions, counted_in, can_return = ("decide_publication",), "incident_list", True
-    is_computed = True
-    related = ["kind"]
-    queryset = Incident.objects.filter(published_facts__isnull=False)
-    arose = last_written(Incident)
-
-    def read(self, rows: QuerySet) -> list[tuple[Incident, Update]]:
-        return [(case, update) for case in super().read(rows) for update in public_updates(case) if update.is_task]
-
-    def task(self, row: tuple[Incident, Update]) -> Task:
-        case, update = row
-        return self.line(case, detail=update.note)
-
-
-@register
 class UpdatesOwed(TaskSource):
-    """There is one task for each audience that has not heard of a change."""
+    """An incident has one task, which lists the audiences to whom something was printed that is no longer so."""
 
     code = "incident_updates"
     title = "伝えた内容と異なる事故"
@@ -359,21 +354,29 @@ class UpdatesOwed(TaskSource):
     counted_in = "incident_list"
     is_computed = True
     can_return = True
+    related = ["kind", "partner"]
     queryset = watched(Incident.objects.all())
     arose = last_written(Incident)
 
-    def read(self, rows: QuerySet) -> list[tuple[Incident, Update]]:
+    def read(self, rows: QuerySet) -> list[tuple[Incident, list[Update]]]:
         cases = list(super().read(rows.filter(self.shared("incidents to judge", to_judge))))
         duties = _duties(self, cases)
         logs = logs_of(tuple(case.pk for case in cases))
-        updates = [update for case in cases for update in paper_updates(case, duties[case], logs[case.pk])]
-        return [(update.incident, update) for update in updates if update.is_task]
+        found = []
+        for case in cases:
+            if owed := [update for update in updates_of(case, duties[case], logs[case.pk]) if update.is_task]:
+                found.append((case, owed))
+        return found
 
-    def task(self, row: tuple[Incident, Update]) -> Task:
-        case, update = row
-        url = reverse("waive_update", args=[case.pk], fragment=update.key)
-        key = f"{self.key_of(case)}:{update.key}"
-        return self.line(case, detail=f"{update.title}：{update.note}", step_url=url, key=key)
+    def task(self, row: tuple[Incident, list[Update]]) -> Task:
+        case, updates = row
+        titles = "、".join(update.title for update in updates)
+        labels = "、".join(dict.fromkeys(change.label for update in updates for change in update.changes))
+        detail = f"{titles}（変更：{labels}）"
+        if [update.key for update in updates] == [PUBLIC]:
+            url = reverse("decide_publication", args=[case.pk])
+            return self.line(case, detail=detail, verb="事故の公表内容を訂正する", button="訂正", step_url=url)
+        return self.line(case, detail=detail, step_url=reverse("waive_update", args=[case.pk]))
 
 
 @register

@@ -9,8 +9,10 @@ from django.utils import timezone
 from common import newer
 from history.keys import WrongKeys
 from history.writing import SYSTEM
+from incidents.audiences import conversion
 from incidents.models import CauseCode, Incident, IncidentKind, IncidentStatus, Measure, YearlyTable
 from incidents.publication import corrections, publishing, sheets, wording
+from incidents.statements import rewording
 
 ATTACK_KINDS = [{"name": name, "is_attack": True} for name in ("不正アクセス", "ランサムウェア")]
 ATTACK_CAUSES = [{"name": name} for name in ("不正アクセス（脆弱性・認証情報の悪用）", "ランサムウェア等への感染")]
@@ -22,9 +24,11 @@ def after_migrate(using: str, **kwargs: object) -> None:
         return
     try:
         add_attacks("edit_reference")
+        conversion.convert()
         _make_notes_private()
         _add_substitute_tasks()
         _add_publication_tasks()
+        rewording.adopt_wording()
     except WrongKeys:  # a restore is rehearsed without the municipality's keys
         logging.getLogger(__name__).warning("鍵が合わないため、事故の種別と記録は更新していません。")
 
@@ -63,8 +67,9 @@ def _add_publication_tasks() -> None:
             incident.owes_publication = True
             incident.save_as(SYSTEM, action="decide_publication", reason="未決定の公表を要対応に追加")
     for incident in publishing.published(cases, today).filter(published_facts__isnull=True).exclude(corrected_on=None):
-        corrections.keep_published(incident, corrections.present_facts(incident))
-        if incident.published_facts:
+        facts = corrections.present_facts(incident)
+        if corrections.former_figure(incident, facts["content"]):
+            incident.published_facts = facts
             incident.save_as(SYSTEM, action="decide_publication", reason="公表内容の訂正を要対応に追加")
 
 

@@ -199,6 +199,9 @@ NAMERS: dict[str, Namer] = {
     "files.keptpaper.sheet": _by_value(lambda code: catalog.get(code).title),
     "files.storedfile.purpose": _by_value(lambda code: purposes.get(code).label),
     "incidents.dutyanswer.head": _by_value(lambda code: _ARTICLES[code]),
+    "incidents.factrecord.coverage": _ISSUED,
+    "incidents.factrecord.exemption": _ISSUED,
+    "incidents.factrecord.facts": _ISSUED,
     "incidents.incident.published_facts": _ISSUED,
     "incidents.incident.waived_updates": _by_value(
         lambda waivers: "\n".join(row["reason"] for row in waivers.values())

@@ -1,158 +1,209 @@
-"""The facts of an incident at one moment, and how two such accounts differ."""
+"""The named facts of an incident at one moment, and the one comparison of two such accounts."""
 
-import re
-import unicodedata
-from collections.abc import Iterator, Sequence
-from dataclasses import dataclass
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, field
+from typing import Any
 
-from incidents.duties.coverage import added_items, items_in, names_my_number
-from incidents.models import CauseCertainty, Incident, Quantity, SecondaryDamage
-from incidents.models.quantities import PERSONS
-from incidents.publication.corrections import figures_in
-from incidents.publication.wording import receivers_of
+from incidents import occurrence
+from incidents.duties import found_heads
+from incidents.duties.coverage import Coverage, coverage_of, has_other_items, names_my_number
+from incidents.models import (
+    ActorKind,
+    Audience,
+    CauseCertainty,
+    Certainty,
+    Counted,
+    FactRecord,
+    Incident,
+    Quantity,
+    Recipient,
+    Recovery,
+    SecondaryDamage,
+)
+from incidents.models.quantities import PERSONS, count_words
+from incidents.publication import corrections
+from incidents.publication.wording import public_words, receivers_of
 from printing.prose.filling import letters
+
+PUBLIC = "public"
+POSTING = "posting"  # a press release that stands on the public page
+
+_SHARED = {
+    "kind": "種別",
+    "occurred": "発生日",
+    "items": "個人情報の項目",
+    "cause": "原因",
+    "has_special_care": "要配慮個人情報",
+    "risks_property": "財産的被害のおそれ",
+    "is_wrongful": "不正の目的のおそれ",
+    "damage": "二次被害",
+    "known": "発覚日",
+    "harm": "事故の態様",
+    "actor": "発生元",
+    "recipient": "漏えい先",
+    "receivers": "受け取った相手の数",
+    "recovery": "回収の状況",
+}
+_OF_THE_FORM = {"partner": "委託先", "actor_note": "発生元の補足", "finder": "発見者", "media": "媒体"}
+_CONTACT = {"telephone": "問合せ先の電話番号", "contact": "問合せ先"}
+_OF_A_RELEASE = {"content": "概要", "figures": "件数・人数", **_SHARED, **_CONTACT}
+# By audience, the names and labels of the facts that are compared.
+LABELS: dict[str, Mapping[str, str]] = {
+    Audience.STATE: {"summary": "概要", "figures": "件数・人数", **_SHARED, **_OF_THE_FORM},
+    Audience.PERSONS: {"content": "概要", **_SHARED, **_CONTACT},
+    Audience.PRESS: _OF_A_RELEASE,
+    POSTING: {**_OF_A_RELEASE, "recovery_note": "回収・削除の経過"},
+    PUBLIC: corrections.LABELS,
+}
+_RISKS = ("has_special_care", "risks_property", "is_wrongful")
+# No paper prints these, or only the Commission's form does. A further paper still names their change.
+_UNPRINTED = ("kind", *_RISKS)
+_ONLY_REPORTED = ("actor", "recipient")
+# A paper says that these are being looked into. It is silent about any other blank fact.
+_PENDING = ("figures", "occurred", "items", "cause")
+_PROSE = ("summary", "content", "cause", "damage", "recovery_note", "contact")
+_CHOICES = {"actor": ActorKind, "recipient": Recipient, "recovery": Recovery}
+_PROGRESS = {
+    (Recovery.NONE.value, Recovery.PART.value),
+    (Recovery.NONE.value, Recovery.ALL.value),
+    (Recovery.PART.value, Recovery.ALL.value),
+}
 
 
 @dataclass(frozen=True)
 class Account:
-    """`incident` may be a version from the audit trail. `counts` are its affected figures at that moment."""
+    """The public page's account has only the facts of `corrections.LABELS`, in its own words."""
 
-    incident: Incident
-    counts: Sequence[Quantity]
+    facts: Mapping[str, Any]
+    coverage: Coverage = field(default_factory=Coverage)
 
-    @property
-    def persons(self) -> int:
-        """The number of persons is 0 while it is unknown."""
-        return sum(count.value or 0 for count in self.counts if count.unit == PERSONS and not count.is_gross)
+    @classmethod
+    def of_record(cls, record: FactRecord) -> "Account":
+        return cls(record.facts, Coverage(**record.coverage))
 
-    @property
-    def figures(self) -> str:
-        return "、".join(map(str, self.counts))
-
-    @property
-    def items(self) -> list[str]:
-        return items_in(self.item_words)
-
-    @property
-    def item_words(self) -> str:
-        """The items stand as they were typed, on one line."""
-        items = [line.strip("・、 　") for line in self.incident.data_items.splitlines() if line.strip()]
-        if self.incident.has_my_number and not names_my_number(self.incident.data_items):
-            items.append("個人番号")
-        return "、".join(items)
-
-    @property
-    def cause(self) -> str:
-        is_presumed = self.incident.cause and self.incident.cause_certainty == CauseCertainty.PRESUMED
-        return f"{self.incident.cause}（推定）" if is_presumed else self.incident.cause
-
-    @property
-    def telephone(self) -> str:
-        found = re.search(r"電話\D*(\d[\d()ー‐−-]*\d)", unicodedata.normalize("NFKC", self.incident.contact))
-        return found[1] if found else ""
-
-    @property
-    def damage(self) -> str:
-        return f"{self.incident.get_secondary_damage_display()}　{self.incident.secondary_damage_note}".strip()
+    def words(self, name: str) -> str:
+        value = self.facts[name]
+        if name in _RISKS:
+            return {True: "あり", False: "なし", None: ""}[value]
+        if name == "damage":
+            label = SecondaryDamage(value).label if value else ""
+            return f"{label}　{self.facts['damage_note']}".strip()
+        if name == "cause" and value and self.facts["is_presumed"]:
+            return f"{value}（推定）"
+        return str(_CHOICES[name](value).label) if name in _CHOICES and value else str(value)
 
 
 @dataclass(frozen=True)
 class Change:
-    """One fact that differs. A paper does not quote what `is_prose`: the old text may have named somebody."""
+    """One fact that differs. A paper does not quote what `is_prose`: the old text may have named somebody.
+
+    One that `is_owed` makes untrue what was printed. Any other may be told.
+    """
 
     label: str
     before: str
     after: str
     is_prose: bool = False
+    is_owed: bool = True
 
 
-def changes_for_commission(then: Account, now: Account) -> list[Change]:
-    summary = _summary_change(then.incident.summary, now.incident.summary)
-    return [*summary, *_figures_change(then, now), *_common_changes(then, now), *_form_changes(then, now)]
+def account_of(incident: Incident, counts: Sequence[Quantity], heads: Sequence[str] = ()) -> Account:
+    """Return the present facts. `counts` are the affected figures."""
+    columns = ("summary", "cause", "actor", "actor_note", "recipient", "recovery", "recovery_note", "finder", "media")
+    is_unknown = {
+        "occurred": occurrence.is_unknown(incident.occurred_on),
+        "cause": incident.cause_certainty == CauseCertainty.UNKNOWN,
+    }
+    facts = {
+        **{name: getattr(incident, name) for name in (*columns, *_RISKS, *_CONTACT)},
+        "content": public_words(incident),
+        "figures": "、".join(count_words(counts)),
+        "kind": incident.kind.name,
+        "occurred": incident.occurred_words,
+        "known": incident.first_known_on.told(),
+        "items": _item_words(incident),
+        "is_presumed": incident.cause_certainty == CauseCertainty.PRESUMED,
+        "damage": incident.secondary_damage,
+        "damage_note": incident.secondary_damage_note,
+        "harm": "漏えい等なし" if incident.is_harmless else incident.harm_words,
+        "receivers": receivers_of(incident, counts),
+        "partner": str(incident.partner or ""),
+        "unknown": [name for name, is_so in is_unknown.items() if is_so],
+    }
+    return Account(facts, coverage_of(incident, counts, heads))
 
 
-def changes_for_press(then: Account, now: Account) -> list[Change]:
-    summary = _public_summary_change(then, now)
-    return [*summary, *_figures_change(then, now), *_common_changes(then, now), *_telephone_change(then, now)]
+def present_account(incident: Incident) -> Account:
+    counts = list(incident.quantities.filter(counted=Counted.AFFECTED, is_removed=False))
+    return account_of(incident, counts, [head.code for head in found_heads(incident)])
 
 
-def changes_for_persons(then: Account, now: Account) -> list[Change]:
-    """A notice gives the number of the others only where its summary does."""
-    if figures_in(then.incident.public_summary) & {count.value for count in then.counts}:
-        return changes_for_press(then, now)
-    return [*_public_summary_change(then, now), *_common_changes(then, now), *_telephone_change(then, now)]
+def _item_words(incident: Incident) -> str:
+    items = [line.strip("・、 　") for line in incident.data_items.splitlines() if line.strip()]
+    if incident.has_my_number and not names_my_number(incident.data_items):
+        items.append("個人番号")
+    return "、".join(items)
 
 
-def _form_changes(then: Account, now: Account) -> Iterator[Change]:
-    """Yield the changes of what only the Commission's form asks for, where the last report gave it."""
-    old = then.incident
-    new = now.incident
-    if old.partner_id and old.partner_id != new.partner_id:
-        yield Change("委託先", str(old.partner), str(new.partner or "なし"))
-    for change in (
-        Change("発生元の補足", old.actor_note, new.actor_note),
-        Change("発見者", old.finder, new.finder),
-        Change("媒体", old.media, new.media),
-    ):
-        if change.before and letters(change.before) != letters(change.after):
-            yield change
+def compare(then: Account, now: Account, audience: str) -> list[Change]:
+    """Return what has changed of the facts that this audience reads."""
+    changes = []
+    for name, label in LABELS[audience].items():
+        if audience == PUBLIC:
+            before, after = then.facts[name], now.facts[name]
+            if letters(before) != letters(after):
+                changes.append(Change(label, before, after, is_owed=bool(before)))
+        elif _differs(name, then, now):
+            is_owed = _was_printed(name, then, audience) and _is_untrue(name, then, now, audience)
+            changes.append(Change(label, then.words(name), now.words(name), name in _PROSE, is_owed))
+    return changes
 
 
-def _telephone_change(then: Account, now: Account) -> Iterator[Change]:
-    if then.telephone and now.telephone and letters(then.telephone) != letters(now.telephone):
-        yield Change("問合せ先の電話番号", then.telephone, now.telephone)
+def owed_changes(then: Account, now: Account, audience: str) -> list[Change]:
+    return [change for change in compare(then, now, audience) if change.is_owed]
 
 
-def _public_summary_change(then: Account, now: Account) -> Iterator[Change]:
-    if then.incident.public_summary:
-        return _summary_change(then.incident.public_summary, now.incident.public_summary)
-    return _summary_change(then.incident.summary, now.incident.summary)
+def _differs(name: str, then: Account, now: Account) -> bool:
+    before, after = then.words(name), now.words(name)
+    if letters(before) == letters(after):
+        return False
+    if name in _RISKS:
+        return bool(then.facts[name]) != bool(now.facts[name])
+    if name == "items":
+        return not before or has_other_items(then.coverage, now.coverage)
+    if name == "damage" and not then.facts[name]:
+        return now.facts[name] in (SecondaryDamage.HAPPENED, SecondaryDamage.FEARED)
+    # The number is what counts. Only where it has no field of its own does the whole text stand for it.
+    if name in _CONTACT and (name == "telephone") != bool(now.facts["telephone"]):
+        return False
+    return bool(before) or name in _PENDING
 
 
-def _summary_change(before: str, after: str) -> Iterator[Change]:
-    if after and letters(before) != letters(after):
-        yield Change("概要", before, after, is_prose=True)
+def _was_printed(name: str, then: Account, audience: str) -> bool:
+    if name in _UNPRINTED or (name in _ONLY_REPORTED and audience != Audience.STATE):
+        return False
+    return bool(then.facts[name]) and name not in then.facts["unknown"]
 
 
-def _figures_change(then: Account, now: Account) -> Iterator[Change]:
-    if sorted(map(str, then.counts)) != sorted(map(str, now.counts)):
-        yield Change("件数・人数", then.figures, now.figures)
+def _is_untrue(name: str, then: Account, now: Account, audience: str) -> bool:
+    """Progress leaves a dated paper true. A posted release is read as the present state, so it does not leave that."""
+    before, after = then.facts[name], now.facts[name]
+    if name == "figures":
+        return _has_other_figures(then.coverage, now.coverage)
+    if name == "damage" and before == after:
+        return bool(then.facts["damage_note"])
+    if audience == POSTING:
+        return True
+    if name == "damage":
+        return (before, after) != (SecondaryDamage.FEARED, SecondaryDamage.NONE)
+    if name == "recovery":
+        return (before, after) not in _PROGRESS
+    return bool(letters(before) != letters(after))  # a presumed cause that is confirmed has the same words
 
 
-def _common_changes(then: Account, now: Account) -> Iterator[Change]:
-    old = then.incident
-    new = now.incident
-    if old.kind_id != new.kind_id:
-        yield Change("種別", old.kind.name, new.kind.name)
-    if old.occurred_words != new.occurred_words:
-        yield Change("発生日", old.occurred_words, new.occurred_words)
-    if added_items(then.items, now.items) or added_items(now.items, then.items):
-        yield Change("個人情報の項目", then.item_words, now.item_words)
-    if letters(then.cause) != letters(now.cause):
-        yield Change("原因", then.cause, now.cause, is_prose=True)
-    for label, before, after in (
-        ("要配慮個人情報", old.has_special_care, new.has_special_care),
-        ("財産的被害のおそれ", old.risks_property, new.risks_property),
-        ("不正の目的のおそれ", old.is_wrongful, new.is_wrongful),
-    ):
-        if bool(before) != bool(after):
-            answers = {True: "あり", False: "なし", None: ""}
-            yield Change(label, answers[before], answers[after])
-    is_damage_news = old.secondary_damage or new.secondary_damage in (SecondaryDamage.HAPPENED, SecondaryDamage.FEARED)
-    if is_damage_news and letters(then.damage) != letters(now.damage):
-        yield Change("二次被害", then.damage, now.damage, is_prose=True)
-    # A paper is silent about these while they are unknown, so it stays true when they are filled in.
-    for change in (
-        Change("発覚日", old.first_known_on.told(), new.first_known_on.told()),
-        Change("事故の態様", _harm(old), _harm(new)),
-        Change("発生元", old.get_actor_display(), new.get_actor_display()),
-        Change("漏えい先", old.get_recipient_display(), new.get_recipient_display()),
-        Change("受け取った相手の数", receivers_of(old, then.counts), receivers_of(new, now.counts)),
-        Change("回収の状況", old.get_recovery_display(), new.get_recovery_display()),
-    ):
-        if change.before and change.before != change.after:
-            yield change
-
-
-def _harm(incident: Incident) -> str:
-    return "漏えい等なし" if incident.is_harmless else incident.harm_words
+def _has_other_figures(then: Coverage, now: Coverage) -> bool:
+    """A breakdown or a further unit only adds to what was said, and so does the confirmation of a rough count."""
+    if any(now.counts.get(unit) != number for unit, number in then.counts.items()):
+        return True
+    is_confirmed = now.certainty == Certainty.EXACT and not then.is_upper_bound
+    return PERSONS in then.counts and then.certainty != now.certainty and not is_confirmed

@@ -1,33 +1,30 @@
-"""Reads every paper, call, mail and visit by which an audience was told, each with the facts of its moment.
-
-The facts come from the audit trail. Nothing is inferred from the words of a paper or from the note on a call.
-"""
+"""Reads the papers, calls and visits by which an audience was told, each with its record of the facts."""
 
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field
-from datetime import date, datetime, time
+from datetime import date
 
-from django.db.models import Exists, F, OuterRef, Q, QuerySet, Subquery
-from django.utils import timezone
+from django.db.models import Exists, OuterRef, Subquery
 
 from common.repeated_reads import read_once
 from dispatches.models import Dispatch
-from incidents.audiences.accounts import Account
-from incidents.duties.coverage import added_items
+from incidents.audiences.accounts import Account, account_of, owed_changes
+from incidents.duties.coverage import has_new_items
+from incidents.duties.past_facts import records_of
 from incidents.models import (
     Audience,
     Counted,
+    FactRecord,
     Incident,
-    JointIncident,
-    Means,
     Quantity,
     Reach,
+    ReleasePosting,
     Statement,
     StatementKind,
-    StatementStatus,
     Telling,
 )
+from incidents.models.quantities import PERSONS
 
 COMMISSION = "個人情報保護委員会"
 AUDIENCE_OF: dict[str, Audience] = {
@@ -36,8 +33,6 @@ AUDIENCE_OF: dict[str, Audience] = {
     StatementKind.NOTICE: Audience.PERSONS,
     StatementKind.PRESS_RELEASE: Audience.PRESS,
 }
-_TO_COMMISSION = Q(audience=Audience.STATE) & (Q(name__contains=COMMISSION) | Q(means=Means.FORM))
-_TO_AUDIENCE = _TO_COMMISSION | Q(audience__in=(Audience.PERSONS, Audience.PRESS))
 
 
 @dataclass(frozen=True)
@@ -46,47 +41,55 @@ class Message:
 
     audience: str
     day: date
-    entered_at: datetime
-    account: Account
+    record: FactRecord
     paper: Statement | None = None
     reach: str = ""
     persons: int | None = None
+    is_posted: bool = False
+
+    @property
+    def account(self) -> Account:
+        return Account.of_record(self.record)
 
 
 @dataclass
 class Log:
-    """One incident's messages, the oldest first, and the versions of its facts."""
+    """One incident's messages, the oldest first, and its present affected figures."""
 
     messages: list[Message] = field(default_factory=list)
-    versions: list[tuple[datetime, Incident]] = field(default_factory=list)
-    quantities: list[tuple[datetime | None, Quantity]] = field(default_factory=list)
-
-    def account_at(self, moment: datetime) -> Account:
-        """For a moment before the incident was entered, it gives the first report."""
-        versions = [version for saved_at, version in self.versions if saved_at <= moment]
-        return Account(versions[-1] if versions else self.versions[0][1], self._counts_at(moment))
+    counts: list[Quantity] = field(default_factory=list)
 
     def present_account(self, incident: Incident) -> Account:
-        return Account(incident, self._counts_at(None))
+        return account_of(incident, self.counts)
 
-    def _counts_at(self, moment: datetime | None) -> list[Quantity]:
-        latest = {row.pk: row for saved_at, row in self.quantities if not (moment and saved_at and saved_at > moment)}
-        return [row for row in latest.values() if not row.is_removed]
+    def to(self, audience: str) -> list[Message]:
+        return [message for message in self.messages if message.audience == audience]
 
     def last_to(self, audience: str, law: str = "") -> Message | None:
-        """Return the oldest message that is still somebody's last word. A call does not replace a paper to all."""
-        messages = [message for message in self.messages if message.audience == audience]
+        """Return the last paper. For the persons, return the oldest notice that is still somebody's last."""
         if audience == Audience.PERSONS:
-            return next((message for message, _ in _last_notices(messages)), None)
-        papers = [message for message in messages if message.paper]
-        if papers:
-            messages = [message for message in papers if message.paper and message.paper.law == law]
-        return messages[-1] if messages else None
+            return next((message for message, _ in _last_notices(self.to(audience))), None)
+        papers = [message for message in self.to(audience) if message.paper and message.paper.law == law]
+        return papers[-1] if papers else None
+
+    def outdated_letter(self, now: Account) -> Message | None:
+        """Return the oldest letter that is no longer true, and whose readers have not all heard so since."""
+        notices = [
+            message
+            for message in self.to(Audience.PERSONS)
+            if message.paper or message.reach == Reach.UNDELIVERED or not _is_outdated(message, now)
+        ]
+        return next((notice for notice, _ in _last_notices(notices) if _is_outdated(notice, now)), None)
 
     def has_reached(self, persons: int) -> bool:
         """Return whether the notices so far have reached that many persons, as far as they were counted."""
-        notices = _last_notices([message for message in self.messages if message.audience == Audience.PERSONS])
-        return sum(size or persons for _, size in notices) >= persons
+        return sum(size or persons for _, size in _last_notices(self.to(Audience.PERSONS))) >= persons
+
+
+def _is_outdated(notice: Message, now: Account) -> bool:
+    if now.coverage.is_cancelled:
+        return not notice.account.coverage.is_cancelled
+    return bool(owed_changes(notice.account, now, Audience.PERSONS))
 
 
 def _last_notices(messages: Sequence[Message]) -> list[tuple[Message, int]]:
@@ -104,11 +107,11 @@ def _last_notices(messages: Sequence[Message]) -> list[tuple[Message, int]]:
 
 
 def _after_notice(groups: list[tuple[Message, int]], notice: Message) -> list[tuple[Message, int]]:
-    total = notice.account.persons
+    total = notice.account.coverage.counts.get(PERSONS, 0)
     reached = sum(size for _, size in groups)
     # A new item makes everybody 未通知 again, so a notice to those goes to the same persons.
-    has_new_items = any(added_items(earlier.account.items, notice.account.items) for earlier, _ in groups)
-    is_repeat = notice.reach == Reach.TOLD or has_new_items
+    tells_more = any(has_new_items(earlier.account.coverage, notice.account.coverage) for earlier, _ in groups)
+    is_repeat = notice.reach == Reach.TOLD or tells_more
     groups = [(earlier, size) for earlier, size in groups if size]
     if notice.persons:
         surplus = reached + notice.persons - total if total else 0
@@ -127,64 +130,44 @@ def _without(groups: list[tuple[Message, int]], persons: int) -> list[tuple[Mess
     return left
 
 
-def told(incidents: QuerySet[Incident]) -> QuerySet[Incident]:
-    """Narrow to the incidents of which somebody outside may have heard."""
-    papers = Statement.objects.filter(incident=OuterRef("pk"), status=StatementStatus.ISSUED)
-    joint = JointIncident.objects.filter(incident=OuterRef("pk"))
-    tellings = Telling.objects.filter(_TO_AUDIENCE, incident=OuterRef("pk"))
-    return incidents.filter(Exists(papers) | Exists(joint) | Exists(tellings))
-
-
 @read_once
 def logs_of(keys: tuple[int, ...]) -> dict[int, Log]:
     """Return the logs by incident, in four queries for any number. It takes one where nobody was told."""
     logs: dict[int, Log] = defaultdict(Log)
-    trail = Incident.history.filter(id__in=told(Incident.objects.filter(pk__in=keys)).values("pk"))
-    for entry in trail.order_by("history_id"):
-        logs[entry.id].versions.append((entry.history_date, entry.instance))
-    for entry in Quantity.history.filter(incident__in=list(logs), counted=Counted.AFFECTED).order_by("history_id"):
-        saved_at = None if entry.action == "report_incident" else entry.history_date
-        logs[entry.incident_id].quantities.append((saved_at, entry.instance))
-    for key, message in sorted(_messages(logs), key=lambda pair: (pair[1].day, pair[1].entered_at)):
-        logs[key].messages.append(message)
+    for message in sorted(_messages(records_of(keys)), key=lambda message: (message.day, message.record.pk)):
+        logs[message.record.incident_id].messages.append(message)
+    for count in Quantity.objects.filter(incident__in=list(logs), counted=Counted.AFFECTED, is_removed=False):
+        logs[count.incident_id].counts.append(count)
     return logs
 
 
-def _messages(logs: dict[int, Log]) -> Iterator[tuple[int, Message]]:
-    keys = list(logs)
-    entries = Telling.history.filter(id=OuterRef("pk")).order_by("history_id").values("history_date")
-    rows = Telling.objects.in_use().filter(_TO_AUDIENCE, incident__in=keys).annotate(entered_at=Subquery(entries[:1]))
+def _messages(records: Sequence[FactRecord]) -> Iterator[Message]:
+    papers = _sent_papers([record.statement_id for record in records if record.statement_id])
+    rows = Telling.objects.in_use().filter(incident__in={record.incident_id for record in records})
     tellings = {row.pk: row for row in rows}
-    for (key, _), paper in _papers(keys).items():
-        options = vars(paper)["options"] or {}
-        issued_at = vars(paper)["issued_at"]
-        reach = (paper.coverage or {}).get("reach", "")
-        persons = (paper.coverage or {}).get("recipients")
-        own_line = tellings.pop(options.get("telling", 0), None)
-        if own_line and own_line.reach:
-            reach = own_line.reach
-            persons = own_line.persons
-        account = logs[key].account_at(issued_at)
-        day = paper.sent_on or paper.paper_day
-        yield key, Message(AUDIENCE_OF[paper.kind], day, issued_at, account, paper, reach, persons)
-    for row in tellings.values():
-        entered_on = timezone.localdate(row.entered_at)
-        day = min(row.told_on.end or entered_on, entered_on)
-        # A call that is entered later cannot have told what became known after its day.
-        moment = min(row.entered_at, timezone.make_aware(datetime.combine(day, time.max)))
-        account = logs[row.incident_id].account_at(moment)
-        yield row.incident_id, Message(row.audience, day, row.entered_at, account, None, row.reach, row.persons)
+    for record in records:
+        if paper := papers.get(record.statement_id or 0):
+            yield _of_paper(paper, record, tellings)
+        elif row := tellings.get(record.telling_id or 0):
+            day = row.told_on.end or row.told_on.start or date.min
+            yield Message(row.audience, day, record, None, row.reach, row.persons)
 
 
-def _papers(keys: list[int]) -> dict[tuple[int, int], Statement]:
-    """Return the sent papers by the keys of incident and paper. A joint release stands under each of its incidents."""
-    issues = Statement.history.filter(id=OuterRef("pk"), status=StatementStatus.ISSUED).order_by("history_id")
+def _of_paper(paper: Statement, record: FactRecord, tellings: dict[int, Telling]) -> Message:
+    """The paper's own line among the tellings may have corrected its group and its number."""
+    reach = (paper.coverage or {}).get("reach", "")
+    persons = (paper.coverage or {}).get("recipients")
+    own_line = tellings.get((vars(paper)["options"] or {}).get("telling", 0))
+    if own_line and own_line.reach:
+        reach = own_line.reach
+        persons = own_line.persons
+    day = paper.sent_on or paper.paper_day
+    return Message(AUDIENCE_OF[paper.kind], day, record, paper, reach, persons, vars(paper)["is_posted"])
+
+
+def _sent_papers(keys: list[int]) -> dict[int, Statement]:
     dispatches = Dispatch.objects.filter(kind=Statement.PAPER_KIND, row=OuterRef("pk"))
-    sent = Statement.objects.sent().with_dispatch().filter(kind__in=AUDIENCE_OF)
-    joint = JointIncident.objects.filter(incident__in=keys).values("statement")
-    rows = sent.filter(Q(incident__in=keys) | Q(pk__in=joint)).annotate(
-        issued_at=Subquery(issues.values("history_date")[:1]),
-        options=Subquery(dispatches.values("options")[:1]),
-        joined=F("joint__incident"),
-    )
-    return {(key, row.pk): row for row in rows for key in (row.incident_id, row.joined) if key in keys}
+    postings = ReleasePosting.objects.filter(statement=OuterRef("pk"), is_removed=False)
+    sent = Statement.objects.sent().with_dispatch().filter(pk__in=keys, kind__in=AUDIENCE_OF)
+    rows = sent.annotate(options=Subquery(dispatches.values("options")[:1]), is_posted=Exists(postings))
+    return {row.pk: row for row in rows}

@@ -4,10 +4,10 @@ from collections.abc import Collection, Iterator, Sequence
 
 from common.leaks import HEADS
 from common.wareki import format_date
-from incidents.audiences.accounts import Change
+from incidents.audiences.accounts import Change, compare
 from incidents.audiences.messages import AUDIENCE_OF, Log, Message, logs_of
-from incidents.audiences.updates import COMPARISONS
 from incidents.models import Audience, Incident, Statement
+from incidents.models.quantities import PERSONS
 from incidents.publication.wording import public_title
 from incidents.statements.facts import facts_of
 
@@ -35,11 +35,12 @@ def sequel_text(statement: Statement, incidents: Sequence[Incident], *, is_corre
 
 def has_former_summary(statement: Statement) -> bool:
     """Return whether what happened has changed since the last word, while the public summary has not."""
-    _, last = _last_word(statement, statement.incident)
-    if last is None or last.account.incident.public_summary != statement.incident.public_summary:
+    log, last = _last_word(statement, statement.incident)
+    if last is None:
         return False
-    fields = ("summary", "kind_id", "is_wrongful")
-    return any(getattr(last.account.incident, name) != getattr(statement.incident, name) for name in fields)
+    then, now = last.account.facts, log.present_account(statement.incident).facts
+    is_other = any(then[name] != now[name] for name in ("summary", "kind", "is_wrongful"))
+    return is_other and then["content"] == now["content"]
 
 
 def _last_word(statement: Statement, incident: Incident) -> tuple[Log, Message | None]:
@@ -54,14 +55,15 @@ def _last_word(statement: Statement, incident: Incident) -> tuple[Log, Message |
 
 
 def _is_known_to_all(log: Log, last: Message, incident: Incident) -> bool:
-    return last.audience != Audience.PERSONS or log.has_reached(log.present_account(incident).persons)
+    persons = log.present_account(incident).coverage.counts.get(PERSONS, 0)
+    return last.audience != Audience.PERSONS or log.has_reached(persons)
 
 
 def _lines(statement: Statement, incident: Incident, is_correction: bool) -> list[str]:
     log, last = _last_word(statement, incident)
     if last is None:
         return []
-    changes = COMPARISONS[last.audience](last.account, log.present_account(incident))
+    changes = compare(last.account, log.present_account(incident), last.audience)
     lines = [_line(change, last) for change in (*_heads_change(statement, last), *changes)]
     if statement.law:
         return lines or ([] if is_correction else [f"本人の数、{_NO_CHANGE}"])
@@ -76,9 +78,9 @@ def _lines(statement: Statement, incident: Incident, is_correction: bool) -> lis
 
 
 def _heads_change(report: Statement, last: Message) -> Iterator[Change]:
-    if not (report.law and last.paper and last.paper.coverage):
+    if not report.law:
         return
-    before = _articles(last.paper.coverage.get("heads", ()), report.law)
+    before = _articles(last.account.coverage.heads, report.law)
     after = _articles([head.code for head in facts_of(report.incident, report.paper_day).heads], report.law)
     if before != after:
         yield Change("該当する事態", before, after)

@@ -1,18 +1,55 @@
-"""Records why an audience is not told of a change."""
+"""Records what an audience was told, and why one is not told of a change."""
 
-from dataclasses import asdict
+from dataclasses import asdict, replace
 from datetime import date
 
 from django.db import transaction
 
 from history.errors import DomainError, ReasonRequired
 from history.writing import Actor
+from incidents.audiences.accounts import Account, present_account
 from incidents.audiences.updates import updates_of
 from incidents.duties.coverage import coverage_of
+from incidents.duties.past_facts import exemption_of
 from incidents.duties.standing import duties_of
-from incidents.models import Incident
+from incidents.models import Audience, FactRecord, Incident, Statement, StatementKind, Telling
+from incidents.publication.corrections import present_facts
+from incidents.statements.joint_releases import incidents_of
 from organization import rules
 from organization.locks import locked
+
+
+def record_paper(paper: Statement, *, actor: Actor, action: str = "issue_statement") -> None:
+    """Store the present facts of each of its incidents, since a paper with other facts is not issued."""
+    for key in [incident.pk for incident in incidents_of(paper)]:
+        incident = Incident.objects.get(pk=key)
+        account = present_account(incident)
+        if paper.kind == StatementKind.PRESS_RELEASE:
+            account = replace(account, facts={**account.facts, "page": present_facts(incident)})
+        if not incident.data_items:  # 「調査中」 covers none of the items that are found later
+            account = replace(account, coverage=replace(account.coverage, item_additions=incident.item_additions - 1))
+        _store(FactRecord(incident=incident, statement=paper), account, actor, action)
+
+
+def record_telling(telling: Telling, *, actor: Actor, action: str) -> None:
+    """A call or a visit is taken to give the facts of the moment at which it is entered."""
+    if telling.audience in (Audience.PERSONS, Audience.PRESS):
+        record = FactRecord.objects.filter(telling=telling).first()
+        record = record or FactRecord(incident=telling.incident, telling=telling)
+        _store(record, present_account(telling.incident), actor, action)
+
+
+def record_exemption(incident: Incident, *, actor: Actor) -> None:
+    record = FactRecord(incident=incident, exemption=exemption_of(incident))
+    last = incident.fact_records.filter(exemption__isnull=False).last()
+    account = present_account(incident)
+    if last is None or (last.exemption, last.coverage) != (record.exemption, asdict(account.coverage)):
+        _store(record, account, actor, "exempt_notice")
+
+
+def _store(record: FactRecord, account: Account, actor: Actor, action: str) -> None:
+    record.coverage, record.facts = asdict(account.coverage), account.facts
+    record.save_as(actor, action=action)
 
 
 @transaction.atomic

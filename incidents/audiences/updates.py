@@ -1,32 +1,26 @@
-"""Finds the audiences whose last word differs from the present facts. Each is owed a further paper or a reason."""
+"""Finds the audiences to whom something was printed that is no longer so. Each is owed a further word or a reason."""
 
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 
 from django.db.models import Q, QuerySet
 
 from common.leaks import Law
 from common.repeated_reads import read_once
-from common.wareki import format_date
-from incidents.audiences import accounts
-from incidents.audiences.accounts import Account, Change
-from incidents.audiences.messages import COMMISSION, Log, Message, logs_of, told
+from history.facts import ChangedFact
+from incidents.audiences.accounts import POSTING, PUBLIC, Account, Change, compare, owed_changes, present_account
+from incidents.audiences.messages import AUDIENCE_OF, COMMISSION, Log, Message, logs_of
 from incidents.duties.standing import Duties
-from incidents.models import Audience, Incident, IncidentStatus, StatementKind
+from incidents.models import Audience, FactRecord, Incident, IncidentStatus, Statement, StatementKind
 from incidents.models.statements import disposed_incidents
-from incidents.publication.corrections import differences, outdated_words, present_facts
+from incidents.publication.corrections import is_summary_outdated, present_facts
 
-PUBLIC = "public"
-COMPARISONS: dict[str, Callable[[Account, Account], list[Change]]] = {
-    Audience.STATE: accounts.changes_for_commission,
-    Audience.PERSONS: accounts.changes_for_persons,
-    Audience.PRESS: accounts.changes_for_press,
-}
 _TITLES: dict[str, str] = {
     Audience.STATE: f"{COMMISSION}への続報",
     Audience.PERSONS: "本人への再通知",
     Audience.PRESS: "プレスリリースの訂正・続報",
     PUBLIC: "公表内容の訂正",
+    POSTING: "公表ページのプレスリリースの更新",
 }
 _VERBS: dict[str, str] = {Audience.STATE: "報告", Audience.PERSONS: "通知", Audience.PRESS: "発表", PUBLIC: "公表"}
 
@@ -36,6 +30,7 @@ class Update:
     """What one audience has not heard. The public page has no `last` message and no `kind` of paper.
 
     One that `is_duty` is among the incident's duties too, and has their task and their step.
+    One that `is_posting` is about the release on the public page; `to_post` is a later one that is still true.
     """
 
     incident: Incident
@@ -45,10 +40,12 @@ class Update:
     kind: str = ""
     law: str = ""
     is_duty: bool = False
+    is_posting: bool = False
+    to_post: Statement | None = None
 
     @property
     def key(self) -> str:
-        return self.law or str(self.audience)
+        return POSTING if self.is_posting else self.law or str(self.audience)
 
     @property
     def is_cancellation(self) -> bool:
@@ -58,8 +55,7 @@ class Update:
     def title(self) -> str:
         if self.is_cancellation:
             return f"{Audience(self.audience).label}への取消しの連絡"
-        title = _TITLES[self.audience]
-        return f"{title}（{Law(self.law).label}）" if self.law else title
+        return f"{_TITLES[self.audience]}（{Law(self.law).label}）" if self.law else _TITLES[self.key]
 
     @property
     def note(self) -> str:
@@ -67,8 +63,8 @@ class Update:
         verb = _VERBS[self.audience]
         if self.is_cancellation:
             return f"{verb}した後に、事故を取り消しました。その旨を連絡し、記録してください。"
-        if self.last and not self.last.paper:
-            return f"{verb}した日（{format_date(self.last.day)}）の後に、事故の内容（{labels}）が変わりました。"
+        if self.is_posting:
+            return f"公表ページに掲載しているプレスリリースの内容（{labels}）が、現在の事実と異なります。"
         return f"{verb}した後に、{verb}した内容（{labels}）が変わりました。"
 
     @property
@@ -79,8 +75,10 @@ class Update:
     def waiver(self) -> str:
         """The office's reason for not telling holds only for the changes that it was given for."""
         waiver = (self.incident.waived_updates or {}).get(self.key)
-        holds = waiver and all(change in waiver["values"] for change in self.values)
-        return waiver["reason"] if waiver and holds else ""
+        if not waiver:
+            return ""
+        waived = {(label, after) for label, _before, after in waiver["values"]}
+        return waiver["reason"] if all((change.label, change.after) in waived for change in self.changes) else ""
 
     @property
     def is_task(self) -> bool:
@@ -88,15 +86,16 @@ class Update:
 
 
 def watched(incidents: QuerySet[Incident]) -> QuerySet[Incident]:
-    """Narrow to those that can owe a paper. One that an earlier release ended owes none."""
+    """Narrow to those that can owe a further word. One that an earlier release ended owes no paper."""
     ended = (IncidentStatus.CLOSED, IncidentStatus.CANCELLED)
     is_left = Q(status__in=ended, owes_updates=True) & ~Q(pk__in=disposed_incidents().values("document"))
-    return told(incidents.filter(Q(status=IncidentStatus.OPEN) | is_left))
+    was_told = Q(status=IncidentStatus.OPEN, pk__in=FactRecord.objects.values("incident"))
+    return incidents.filter(was_told | is_left | Q(published_facts__isnull=False))
 
 
-def updates_of(incident: Incident, duties: Duties) -> list[Update]:
-    """Return those of all four audiences, waived or not."""
-    return [*paper_updates(incident, duties), *public_updates(incident)]
+def updates_of(incident: Incident, duties: Duties, log: Log | None = None) -> list[Update]:
+    """Return those of all audiences, waived or not."""
+    return [*paper_updates(incident, duties, log), *public_updates(incident)]
 
 
 def paper_updates(incident: Incident, duties: Duties, log: Log | None = None) -> Iterator[Update]:
@@ -106,48 +105,59 @@ def paper_updates(incident: Incident, duties: Duties, log: Log | None = None) ->
     if incident.status != IncidentStatus.OPEN and not is_left:
         return
     log = log or logs_of((incident.pk,))[incident.pk]
+    if not any(message.paper for message in log.messages):
+        return
     now = log.present_account(incident)
-    yield from _report_updates(now, duties, log)
+    yield from _report_updates(incident, now, duties, log)
     # Where everybody is owed the notice again, that duty is the task, and only an exemption ends it.
     is_owed_to_all = duties.notice.is_open and not duties.notice.groups.told
-    for audience, kind in ((Audience.PERSONS, StatementKind.NOTICE), (Audience.PRESS, StatementKind.PRESS_RELEASE)):
-        last = log.last_to(audience)
-        if last is None or (audience == Audience.PERSONS and is_owed_to_all):
-            continue
-        if changes := [*_restoration(log, audience), *COMPARISONS[audience](last.account, now)]:
-            yield Update(incident, audience, changes, last, kind)
-
-
-def _restoration(log: Log, audience: str) -> Iterator[Change]:
-    """Yield a change where the audience last heard that the incident was cancelled."""
-    told_at = max(message.entered_at for message in log.messages if message.audience == audience)
-    if log.account_at(told_at).incident.status == IncidentStatus.CANCELLED:
-        yield Change("事故の扱い", "取消し", "事故として対応")
+    if not is_owed_to_all and (letter := log.outdated_letter(now)):
+        changes = owed_changes(letter.account, now, Audience.PERSONS)
+        yield Update(incident, Audience.PERSONS, changes, letter, StatementKind.NOTICE)
+    if (release := log.last_to(Audience.PRESS)) and (changes := owed_changes(release.account, now, Audience.PRESS)):
+        yield Update(incident, Audience.PRESS, changes, release, StatementKind.PRESS_RELEASE)
+    yield from _posting_updates(incident, now, log)
 
 
 def cancellation_updates(incident: Incident, log: Log | None = None) -> Iterator[Update]:
-    """Yield the persons and the press while their last word is from before the cancellation."""
+    """Yield the persons and the press while they hold a paper and have not heard of the cancellation."""
     log = log or logs_of((incident.pk,))[incident.pk]
-    # The press gets no paper about a cancelled incident, so here a call replaces its release.
-    to_press = [message for message in log.messages if message.audience == Audience.PRESS]
     change = Change("事故の扱い", "事故として対応", f"取消し（{incident.cancel_reason}）")
-    for last in (log.last_to(Audience.PERSONS), *to_press[-1:]):
-        if last and log.account_at(last.entered_at).incident.status != IncidentStatus.CANCELLED:
-            yield Update(incident, last.audience, [change], last)
+    if letter := log.outdated_letter(log.present_account(incident)):
+        yield Update(incident, Audience.PERSONS, [change], letter)
+    # The press gets no paper about a cancelled incident, so here a call replaces its release.
+    release = log.last_to(Audience.PRESS)
+    if release and not log.to(Audience.PRESS)[-1].account.coverage.is_cancelled:
+        yield Update(incident, Audience.PRESS, [change], release)
 
 
-def _report_updates(now: Account, duties: Duties, log: Log) -> Iterator[Update]:
+def _report_updates(incident: Incident, now: Account, duties: Duties, log: Log) -> Iterator[Update]:
     """A 確報 that is still to come will tell the changes, so it gets no second task."""
-    reported = [message.paper.law for message in log.messages if message.paper and message.paper.law]
-    for law in dict.fromkeys(reported or duties.scope.laws[:1]):
-        follow_ups = [follow_up for follow_up in duties.follow_ups if follow_up.law == law]
-        is_running = any(deadline.law == law for deadline in duties.running)
+    for law in Law:
         last = log.last_to(Audience.STATE, law)
-        if last is None or is_running or not all(follow_up.can_be_waived for follow_up in follow_ups):
+        follow_ups = [follow_up for follow_up in duties.follow_ups if follow_up.law == law]
+        if last is None or last.paper is None or any(deadline.law == law for deadline in duties.running):
             continue
-        if changes := accounts.changes_for_commission(last.account, now):
-            kind = last.paper.kind if last.paper else StatementKind.FINAL
-            yield Update(now.incident, Audience.STATE, changes, last, kind, str(law), is_duty=bool(follow_ups))
+        if not all(follow_up.can_be_waived for follow_up in follow_ups):
+            continue
+        changes = [change for change in compare(last.account, now, Audience.STATE) if change.is_owed or follow_ups]
+        if changes:
+            yield Update(incident, Audience.STATE, changes, last, last.paper.kind, str(law), is_duty=bool(follow_ups))
+
+
+def _posting_updates(incident: Incident, now: Account, log: Log) -> Iterator[Update]:
+    """The newest posted release speaks for the page. Earlier releases never compared theirs, so those owe nothing."""
+    posted = [message for message in log.messages if message.is_posted]
+    if not posted or posted[-1].record.is_converted:
+        return
+    changes = owed_changes(posted[-1].account, now, POSTING)
+    # A correction of the page takes an outdated release down, so it is one matter.
+    if not changes or any(update.is_task for update in public_updates(incident)):
+        return
+    last = log.last_to(Audience.PRESS)
+    to_post = last.paper if last and not owed_changes(last.account, now, POSTING) else None
+    kind = StatementKind.PRESS_RELEASE
+    yield Update(incident, Audience.PRESS, changes, posted[-1], kind, is_posting=True, to_post=to_post)
 
 
 def public_updates(incident: Incident) -> list[Update]:
@@ -155,9 +165,18 @@ def public_updates(incident: Incident) -> list[Update]:
     published = incident.published_facts
     if not published or incident.status == IncidentStatus.CANCELLED:
         return []
-    found = differences(published, read_once(present_facts)(incident))
-    changes = [Change(fact.label, fact.before, fact.after) for fact in found]
-    if words := outdated_words(incident, published["content"]):
-        changes.append(Change("概要の記載", words, "現在の事実と異なる"))
-    former_count = Change("内容に記載した数", published["content"], published["figures"])
-    return [Update(incident, PUBLIC, changes or [former_count])]
+    now = read_once(present_facts)(incident)
+    changes = owed_changes(Account(published), Account(now), PUBLIC)
+    if is_summary_outdated(incident, now):
+        changes.append(Change("概要の記載", published["content"], "現在の事実と異なる"))
+    return [Update(incident, PUBLIC, changes)] if changes else []
+
+
+def changes_since(paper: Statement, audience: str = "") -> list[ChangedFact]:
+    """Return the facts that have changed since a paper was issued. A report to the council reads like a release."""
+    audience = audience or AUDIENCE_OF.get(paper.kind, Audience.PRESS)
+    found = []
+    for record in paper.fact_records.select_related("incident__kind", "incident__partner"):
+        changes = compare(Account.of_record(record), present_account(record.incident), audience)
+        found += [ChangedFact(change.label, change.before, change.after) for change in changes]
+    return found

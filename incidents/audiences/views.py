@@ -53,6 +53,8 @@ class WaiveUpdateView(IncidentFormView):
             return Link("連絡を記録", reverse("edit_tellings", args=[incident.pk], query={"audience": update.audience}))
         if not update.kind:
             return Link("公表内容を訂正", reverse("decide_publication", args=[incident.pk]))
+        if release := update.to_post:
+            return Link("続報を公表ページに掲載", reverse("post_release", args=[release.incident_id, release.pk]))
         if incident.status == IncidentStatus.CLOSED:
             return Link("対応中に戻して書類を作成", reverse("reopen_incident", args=[incident.pk]))
         papers = incident.statements.filter(kind=update.kind, law=update.law)

@@ -11,15 +11,17 @@ from common.batches import batched
 from dispatches.models import Dispatch
 from history.rechecks.comparisons import NO_ROW, Reach, Recheck, through
 from incidents.audiences.messages import logs_of
-from incidents.audiences.updates import paper_updates, watched
+from incidents.audiences.updates import updates_of, watched
 from incidents.duties.standing import duties_of_all, may_owe
 from incidents.models import (
     DutyAnswer,
+    FactRecord,
     Incident,
     IncidentDepartment,
     IncidentStatus,
     JointIncident,
     Quantity,
+    ReleasePosting,
     Statement,
     StatementSection,
     Telling,
@@ -47,7 +49,7 @@ def _owing_incidents(day: date) -> Iterator[Incident]:
     for cases in batched(may_owe(ended) | watched(ended), _CASES_AT_ONCE):
         logs = logs_of(tuple(case.pk for case in cases))
         for case, duties in zip(cases, duties_of_all(cases, day), strict=True):
-            if duties.open_points or any(update.is_task for update in paper_updates(case, duties, logs[case.pk])):
+            if duties.open_points or any(update.is_task for update in updates_of(case, duties, logs[case.pk])):
                 yield case
 
 
@@ -78,6 +80,8 @@ _REACHES: dict[type[Model], Reach] = {
     DutyAnswer: through("incident"),
     Telling: through("incident"),
     JointIncident: through("incident"),
+    FactRecord: through("incident"),
+    ReleasePosting: lambda written: _of_papers(written.values("statement")),
     Statement: lambda written: _of_papers(written.values("id")),
     StatementSection: lambda written: _of_papers(written.values("statement")),
     Dispatch: lambda written: _of_papers(written.filter(kind=Statement.PAPER_KIND).values("row")),

@@ -11,6 +11,7 @@ from typing import Any
 
 from common.wareki import BLANK, parse
 from history.writing import SYSTEM
+from incidents.audiences.services import record_paper
 from incidents.cases.figures import parse as parse_figures
 from incidents.models import (
     Incident,
@@ -105,4 +106,5 @@ def _load_statement(incident: Incident, item: Mapping[str, Any], note: str) -> S
     )
     for place, section in enumerate(item["sections"]):
         write(StatementSection(statement=statement, position=place, **section))
+    record_paper(statement, actor=SYSTEM, action="load_demo")
     return statement

@@ -10,7 +10,6 @@ from common.leaks import BY_CODE, HEADS, Head, Law, first_day
 from common.municipality import localize_lazy
 from common.wareki import BLANK, PartialDate, Precision, format_date
 from history.periods import in_force
-from incidents.duties.coverage import added_items, items_in
 from incidents.duties.facts import Suggestion, suggest
 from incidents.duties.scope import Scope, read_scope
 from incidents.models import ActorKind, DutyReply, Incident, IncidentStatus, LeakPolicy, Quantity
@@ -162,6 +161,7 @@ class Answer(NamedTuple):
     answered_on: date
     suggested: str = ""
     items: str = ""
+    item_additions: int = 0
 
 
 @dataclass(frozen=True)
@@ -171,7 +171,7 @@ class Question:
     head: Head
     suggestion: Suggestion
     answer: Answer | None
-    new_items: Sequence[str] = ()  # found after a head that depends on the items was denied
+    new_items: bool = False  # one was added after a head that depends on the items was denied
 
     @property
     def words(self) -> str:
@@ -217,7 +217,7 @@ class Question:
         is_against = self.is_settled and self.suggestion.reply not in (self.reply, DutyReply.UNKNOWN)
         if self.new_items and not is_against:
             head = f"{self.head.article}（{self.head.words}）"
-            return f"判定の後に、項目（{'、'.join(self.new_items)}）が増えました。{head}を、改めて判定してください。"
+            return f"判定の後に、項目が増えました。{head}を、改めて判定してください。"
         if not is_against and not self.is_overtaken:
             return ""
         words = f"{self.head.article}は「{self.reply.label}」と判定されていますが、{self.suggestion.why}"
@@ -302,7 +302,7 @@ def part_of(law: Law, incident: Incident, known_on: date, read: Asked) -> LawPar
 def _question(head: Head, incident: Incident, read: Asked) -> Question:
     answer = read.answers.get(head.code)
     is_open_to_items = (head.counterpart or head.code) in _BY_ITEMS and incident.status != IncidentStatus.CLOSED
-    new_items = []
-    if is_open_to_items and answer and answer.items and answer.reply == DutyReply.NO:
-        new_items = added_items(items_in(answer.items), items_in(incident.data_items))
+    new_items = False
+    if is_open_to_items and answer and answer.reply == DutyReply.NO:
+        new_items = incident.item_additions > answer.item_additions and incident.data_items != answer.items
     return Question(head, suggest(head, incident, read.quantities), answer, new_items)

@@ -1,34 +1,39 @@
 """What a notice or a report covers, and which of the present facts lie beyond it."""
 
 import re
-import unicodedata
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
-from typing import Any
 
 from common.leaks import BY_CODE, Law
-from incidents.models import Counted, IncidentStatus
+from incidents.models import Counted, Incident, IncidentStatus, Quantity
+from incidents.models.quantities import PERSONS, UPPER_BOUNDS, split_breakdown, total_persons
 
-_SEPARATORS = re.compile(r"[、,・/;。()\s]+|(?:およ|及)び|(?:なら|並)びに")
 _MY_NUMBER = re.compile("個人番号|マイナンバー")
 
 
 @dataclass(frozen=True)
 class Coverage:
-    """The facts of a case at one moment, or those of them that a paper named; stored as `Statement.coverage`.
+    """What the law's duties need of a case's facts at one moment; stored as `FactRecord.coverage`.
 
-    `counts`: what was affected, by unit. `heads`: codes. `recipients`: of a notice that went to some persons only;
-    `reach`: their group. `is_cancelled`: the incident was, so a report is its withdrawal.
+    `counts`: what was affected, by unit; `certainty`: of the persons. `heads`: codes. `recipients`: of a notice that
+    went to some persons only; `reach`: their group. `is_cancelled`: the incident was, so a report is its withdrawal.
     """
 
     counts: Mapping[str, int] = field(default_factory=dict)
-    items: Sequence[str] = ()
+    items: str = ""
     has_my_number: bool | None = None
     has_special_care: bool | None = None
     heads: Sequence[str] = ()
     recipients: int | None = None
     reach: str = ""
     is_cancelled: bool = False
+    item_additions: int = 0
+    item_removals: int = 0
+    certainty: str = ""
+
+    @property
+    def is_upper_bound(self) -> bool:
+        return self.certainty in UPPER_BOUNDS
 
     @property
     def laws(self) -> set[Law]:
@@ -36,17 +41,23 @@ class Coverage:
         return {BY_CODE[code].law for code in self.heads}
 
 
-def coverage_of(incident: Any, quantities: Iterable[Any], heads: Iterable[str]) -> Coverage:
-    """Of an incident and its quantities, or of their history rows."""
+def coverage_of(incident: Incident, quantities: Iterable[Quantity], heads: Iterable[str]) -> Coverage:
     affected = [row for row in quantities if row.counted == Counted.AFFECTED and not row.is_removed]
-    facts = (counts_of(affected), items_in(incident.data_items), incident.has_my_number, incident.has_special_care)
-    return Coverage(*facts, list(heads), is_cancelled=incident.status == IncidentStatus.CANCELLED)
-
-
-def items_in(text: str) -> list[str]:
-    """「氏名、住所および税額等」 one by one."""
-    parts = _SEPARATORS.split(unicodedata.normalize("NFKC", text))
-    return list(dict.fromkeys(filter(None, (re.sub("(?:等|など)$", "", part) for part in parts))))
+    persons = total_persons(affected)
+    counts = counts_of(split_breakdown(affected)[0])
+    if persons and persons.value:
+        counts[PERSONS] = persons.value
+    return Coverage(
+        counts=counts,
+        items=incident.data_items,
+        has_my_number=incident.has_my_number,
+        has_special_care=incident.has_special_care,
+        heads=list(heads),
+        is_cancelled=incident.status == IncidentStatus.CANCELLED,
+        item_additions=incident.item_additions,
+        item_removals=incident.item_removals,
+        certainty=persons.certainty if persons else "",
+    )
 
 
 def names_my_number(text: str) -> bool:
@@ -54,7 +65,7 @@ def names_my_number(text: str) -> bool:
     return bool(_MY_NUMBER.search(text))
 
 
-def counts_of(figures: Iterable[Any]) -> dict[str, int]:
+def counts_of(figures: Iterable[Quantity]) -> dict[str, int]:
     """The known figures, summed by unit."""
     counts: dict[str, int] = {}
     for figure in figures:
@@ -74,14 +85,14 @@ def growth(before: Mapping[str, int], now: Mapping[str, int]) -> dict[str, int]:
 
 def has_grown(before: Coverage, now: Coverage) -> bool:
     """Whether there are more persons or items."""
-    return bool(growth(before.counts, now.counts) or _items_in_words(before, now))
+    return bool(growth(before.counts, now.counts) or has_new_items(before, now))
 
 
 def report_gap(last: Coverage, now: Coverage, law: Law) -> str:
     """What the last report under `law` did not tell the Commission; "" where it told all."""
     heads = [BY_CODE[code].article for code in now.heads if code not in last.heads and BY_CODE[code].law == law]
     more = in_words(growth(last.counts, now.counts))
-    return "、".join(filter(None, [more and f"増加した{more}", _items_in_words(last, now), *heads]))
+    return "、".join(filter(None, [more and f"増加した{more}", _added_words(last, now), *heads]))
 
 
 def report_changes(last: Coverage, now: Coverage, law: Law) -> str:
@@ -93,30 +104,48 @@ def report_changes(last: Coverage, now: Coverage, law: Law) -> str:
     changes = [
         f"件数・人数の変更（{counts}）" if last.counts != now.counts and not growth(last.counts, now.counts) else ""
     ]
-    changes += [_items_in_words(now, last, "除かれた"), *(f"{one.article}の非該当" for one in gone if one.law == law)]
+    changes += [_removed_words(last, now), *(f"{one.article}の非該当" for one in gone if one.law == law)]
     return "、".join(filter(None, [report_gap(last, now, law), *changes]))
 
 
 def unnamed(notice: Coverage, now: Coverage, laws: Collection[Law]) -> str:
     """A notice that went out before any head was judged cites no law, and stands for all that bind its data."""
     uncited = [f"{law.label}の対象であること" for law in laws if notice.laws and law not in notice.laws]
-    return "、".join(filter(None, [_items_in_words(notice, now), *uncited]))
+    return "、".join(filter(None, [_added_words(notice, now), *uncited]))
 
 
-def added_items(before: Sequence[str], now: Sequence[str]) -> list[str]:
-    """An item such as 住所 that became 現住所 is reworded, not added."""
-    replaced = [item for item in before if item not in now]
-    return [item for item in now if item not in before and not any(old in item or item in old for old in replaced)]
+def has_new_items(before: Coverage, now: Coverage) -> bool:
+    return bool(_added_words(before, now))
 
 
-def _items_in_words(before: Coverage, now: Coverage, verb: str = "追加された") -> str:
-    # A case that listed no items left them to the paper's own text.
-    added = added_items(before.items, now.items) if before.items else []
-    if now.has_my_number and not before.has_my_number and not any(map(_MY_NUMBER.search, [*before.items, *added])):
-        added.append("個人番号")
+def has_other_items(before: Coverage, now: Coverage) -> bool:
+    """Return whether an item was added or removed. A rewording is neither."""
+    return has_new_items(before, now) or bool(_removed_words(before, now))
+
+
+def _added_words(before: Coverage, now: Coverage) -> str:
+    """Whoever changed the items has said whether one was added. An edit that was taken back added none."""
+    is_added = now.item_additions > before.item_additions and now.items != before.items
+    return _item_words("追加された", is_added, _marked_items(before, now))
+
+
+def _removed_words(before: Coverage, now: Coverage) -> str:
+    is_removed = now.item_removals > before.item_removals and now.items != before.items
+    return _item_words("除かれた", is_removed, _marked_items(now, before))
+
+
+def _marked_items(before: Coverage, now: Coverage) -> list[str]:
+    """Return the items with a field of their own that only `now` has."""
+    marked = ["個人番号"] if now.has_my_number and not before.has_my_number else []
     if now.has_special_care and before.has_special_care is False:
-        added.append("要配慮個人情報")
-    return f"{verb}項目（{'、'.join(added)}）" if added else ""
+        marked.append("要配慮個人情報")
+    return marked
+
+
+def _item_words(verb: str, is_in_list: bool, marked: Sequence[str]) -> str:
+    if marked:
+        return f"{verb}項目（{'、'.join(marked)}{'など' if is_in_list else ''}）"
+    return f"{verb}項目" if is_in_list else ""
 
 
 def in_words(counts: Mapping[str, int]) -> str:

@@ -7,7 +7,7 @@ from dataclasses import dataclass, replace
 from common.leaks import Law
 from incidents.duties.coverage import Coverage, growth, in_words, unnamed
 from incidents.models import Reach
-from incidents.models.quantities import PERSONS
+from incidents.models.quantities import PERSONS, Total
 
 EXCUSED = "excused"  # the `reach` of an exemption, whose number replaces the last one; 0 excuses nobody
 _ASSUMED = "人数が減る前の通知を含みます。対象外となった人への通知を数えていないか、確認してください。"
@@ -19,6 +19,7 @@ class Groups:
 
     `reached`: told of anything, also if items were added since. `gap`: in words, what the entries so far leave out.
     `is_assumed`: the count fell while some were owed, and these are taken to have left it.
+    `bound`: in words, a `total` that is only an upper bound, so that `owed` is no number of persons.
     """
 
     total: int | None = None
@@ -30,9 +31,13 @@ class Groups:
     is_met: bool = False
     gap: str = ""
     is_assumed: bool = False
+    bound: str = ""
 
     def __str__(self) -> str:
         parts = {"通知済み": self.told, "不達": self.returned, "通知しない": self.excused, "未通知": self.owed}
+        if self.bound:
+            known = {"通知済み": self.told, "不達": self.returned}
+            return f"本人は{self.bound}です。" + "".join(f"{key}{count:,}人。" for key, count in known.items() if count)
         words = "、".join(f"{label}{number:,}人" for label, number in parts.items() if number)
         doubt = _ASSUMED if self.is_assumed else ""
         return f"本人{self.total:,}人のうち、{words}。{doubt}" if self.total else "本人の数（名分）は未確定です。"
@@ -59,13 +64,16 @@ def groups_of(entries: Sequence[Coverage], now: Coverage, laws: Collection[Law],
         whole = one.counts.get(PERSONS) or (sys.maxsize if one.recipients else uncounted)
         groups = _moved(groups, one, whole, is_current=not unnamed(one, now, laws), keeps_excused=is_numbered)
     if total:  # after the count fell, nobody knows who left it: those whose letter came back are taken to remain
-        most = max((one.counts.get(PERSONS, 0) for one in entries if one.reach != EXCUSED), default=0)
+        counted = [entry for entry in entries if entry.reach != EXCUSED and not entry.is_upper_bound]
+        most = max((entry.counts.get(PERSONS, 0) for entry in counted), default=0)
         is_assumed = bool(groups.told) and most > max(total, groups.told + groups.returned + groups.excused)
         returned = min(groups.returned, total)
         told = min(groups.told, total - returned)
         excused = min(groups.excused, total - returned - told)
         owed = total - returned - told - excused
         groups = Groups(total, told, returned, excused, owed, min(groups.reached, total), is_assumed=is_assumed)
+    if now.is_upper_bound:
+        groups = replace(groups, bound=Total(total, now.certainty).words)
     entries = [one for one in entries if one.reach != Reach.UNDELIVERED and one.recipients != 0]
     current = [one for one in entries if not unnamed(one, now, laws)]
     named = {unit: max(one.counts.get(unit, 0) for one in current) for each in current for unit in each.counts}
@@ -80,6 +88,8 @@ def groups_of(entries: Sequence[Coverage], now: Coverage, laws: Collection[Law],
     if notices and not groups.told and (lacking := unnamed(notices[-1], now, laws)):
         more = in_words(growth(notices[-1].counts, now.counts))
         return replace(groups, gap=f"{lacking}、増加した{more}" if more else lacking)
+    if now.is_upper_bound and groups.owed:
+        return replace(groups, gap="残りの本人（人数は未確定）" if entries else "")
     return replace(groups, gap=f"残りの{in_words(left) or '本人（人数不明）'}" if entries else "")
 
 

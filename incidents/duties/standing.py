@@ -6,7 +6,7 @@ The facts themselves are those recorded now.
 
 from collections.abc import Collection, Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
-from datetime import date, datetime
+from datetime import date
 
 from django.db.models import Exists, OuterRef, Q, QuerySet, Subquery
 
@@ -20,7 +20,7 @@ from incidents.duties.coverage import Coverage, coverage_of, has_grown, report_c
 from incidents.duties.facts import persons_of, suggest
 from incidents.duties.groups import EXCUSED, Groups, groups_of
 from incidents.duties.holders import holders_of
-from incidents.duties.past_facts import Decision, PastFacts
+from incidents.duties.past_facts import Exemption, PastFacts
 from incidents.duties.scope import Scope, scope_of
 from incidents.duties.severity import Severity, severity_of
 from incidents.models import (
@@ -40,8 +40,9 @@ from incidents.models import (
 from incidents.models.statements import DUTY_PAPERS, disposed_incidents
 
 _FIRST_LAW = min(head.first for head in HEADS)
+_OUTGROWN = "通知しないと判断した後に、本人の数または項目が増えたか、本人が特定されました。"
 Covered = Sequence[tuple[Statement, Coverage]]  # in the order of their sending
-Entry = tuple[date, datetime, Coverage]  # its day, and when it was entered
+Entry = tuple[date, int, Coverage]  # its day, and its place in the order of entry
 
 
 @dataclass(frozen=True)
@@ -49,7 +50,7 @@ class PersonsNotice:
     """本人への通知: owed under `articles` (none: not owed); when it went out, or why and by what it is replaced.
 
     `unexcused`: those of `articles` that the ground of the exemption does not reach.
-    `is_exemption_outgrown`: it was decided for fewer persons or items.
+    `is_exemption_outgrown`: it was decided for fewer persons or items, or before the persons were identified.
     """
 
     articles: Sequence[str]
@@ -70,7 +71,7 @@ class PersonsNotice:
         """The groups, and why it is still owed, in sentences."""
         if not self.is_open:
             return str(self.groups)
-        again = "通知しないと判断した後に、本人の数または項目が増えました。" if self.is_exemption_outgrown else ""
+        again = _OUTGROWN if self.is_exemption_outgrown else ""
         if self.exemption and self.unexcused:
             again = f"{'、'.join(self.unexcused)}の通知は、不開示情報を理由に省略できません。"
         return f"{self.groups}{again}{self.groups.gap and f'{self.groups.gap}について、通知していません。'}"
@@ -239,7 +240,7 @@ def may_owe(incidents: QuerySet[Incident]) -> QuerySet[Incident]:
 
 
 def duties_of_all(incidents: Sequence[Incident], day: date) -> list[Duties]:
-    """報告義務 of each case on `day`, in five queries for all; more only for exemptions, tellings and older papers."""
+    """報告義務 of each case on `day`, in five queries for all; more only for papers, tellings and exemptions."""
     numbers = [incident.pk for incident in incidents]
     answers = _answers([one.pk for one in incidents if one.status != IncidentStatus.CANCELLED], day)
     policies = list(LeakPolicy.objects.all())
@@ -253,7 +254,8 @@ def duties_of_all(incidents: Sequence[Incident], day: date) -> list[Duties]:
     left = Statement.objects.filter(incident__in=numbers).as_of(day, with_cancelled=True)
     papers = list(left.annotate(options=Subquery(options)))
     excused = [one.pk for one in incidents if one.notice_exemption or one.exemption_decided_on]
-    issued, contacts, past = _by_case(papers), _by_case(tellings), PastFacts(papers, excused, tellings)
+    issued, contacts = _by_case(papers), _by_case(tellings)
+    past = PastFacts({*issued, *contacts, *excused})
     holders = holders_of(numbers)
     found = []
     for incident in incidents:
@@ -268,12 +270,9 @@ def _answers(numbers: Collection[int], day: date) -> dict[int, dict[str, Answer]
     """By case and head, as they stood on `day`: of what the trail holds of each, the last that was given by then."""
     found: dict[int, dict[str, Answer]] = {}
     trail = DutyAnswer.history.filter(incident__in=numbers, answered_on__lte=day).order_by("history_id")
-    columns = ("incident", "head", "reply", "reason", "answered_on", "suggested", "judged_items")
-    # An earlier release did not store the items with the answer.
-    versions = Incident.history.filter(id=OuterRef("incident"), history_date__lte=OuterRef("history_date"))
-    items_then = Subquery(versions.order_by("-history_id").values("data_items")[:1])
-    for number, head, reply, reason, on, suggested, items, older_items in trail.values_list(*columns, items_then):
-        found.setdefault(number, {})[head] = Answer(DutyReply(reply), reason, on, suggested, items or older_items or "")
+    columns = ("incident", "head", "reply", "reason", "answered_on", "suggested", "judged_items", "judged_additions")
+    for number, head, reply, reason, on, suggested, items, additions in trail.values_list(*columns):
+        found.setdefault(number, {})[head] = Answer(DutyReply(reply), reason, on, suggested, items, additions or 0)
     return found
 
 
@@ -310,15 +309,16 @@ def _judged(
     report = _guideline_report(incident, laws, issued)
     replies = {code: answer.reply for code, answer in read.answers.items()}
     now = coverage_of(incident, read.quantities, [head.code for part in laws for head in part.found])
-    covered = [(paper, past.of_paper(paper)) for paper in issued if paper.kind in DUTY_PAPERS]
+    covered = [(paper, past.covered_by(paper, now)) for paper in issued if paper.kind in DUTY_PAPERS]
     owed = [part.law for part in laws if part.found]
     by_guideline = report is not None and not scope.is_legacy
+    notices = list(_notices(covered, tellings, past, now))
     return Duties(
         day=day,
         knowing=known,
         laws=laws,
         deadlines=running,
-        notice=_notice(owed, list(_notices(covered, tellings, past)), past.exemptions(incident, day), now, read),
+        notice=_notice(owed, notices, past.exemptions(incident, day, now), now, read),
         strays=strays,
         scope=scope,
         guideline_report=None if scope.is_legacy else report,
@@ -387,44 +387,48 @@ def _warnings(incident: Incident, laws: Sequence[LawPart], *, is_report_waived: 
     return []
 
 
-def _notices(covered: Covered, tellings: Sequence[Telling], past: PastFacts) -> Iterator[Entry]:
+def _notices(covered: Covered, tellings: Sequence[Telling], past: PastFacts, now: Coverage) -> Iterator[Entry]:
     """Papers and tellings. A paper's own line among the tellings is no second notice: it corrects the number."""
     lines = {row.pk: row for row in tellings}
     for paper, named in covered:
+        addressed = paper.coverage or {}
+        named = replace(named, reach=addressed.get("reach", ""), recipients=addressed.get("recipients"))
         # A correction of a notice without a `reach` has none either, and is counted in its place.
         is_superseded = named.recipients and not named.reach and paper.stage == Status.REPLACED
         if line := lines.pop((vars(paper)["options"] or {}).get("telling", 0), None):
             named = replace(named, reach=line.reach, recipients=line.persons)
         if paper.kind == StatementKind.NOTICE and paper.sent_on and not is_superseded:
-            yield paper.sent_on, past.entered_at(paper), named
+            yield paper.sent_on, past.position(paper), named
     for row in lines.values():
-        named = replace(past.of_telling(row), reach=row.reach, recipients=row.persons)
-        yield row.told_on.end or row.told_on.start, past.entered_at(row), named
+        named = replace(past.covered_by(row, now), reach=row.reach, recipients=row.persons)
+        yield row.told_on.end or row.told_on.start, past.position(row), named
 
 
 def _notice(
-    laws: Sequence[Law], entries: list[Entry], decisions: Sequence[Decision], now: Coverage, read: Asked
+    laws: Sequence[Law], entries: list[Entry], decisions: Sequence[Exemption], now: Coverage, read: Asked
 ) -> PersonsNotice:
     """What became of the notice that `laws` ask for. 不開示情報 excuses that of 法第68条 alone."""
     first = min((on for on, _, named in entries if named.reach != Reach.UNDELIVERED), default=None)
-    last, _, facts = decisions[-1] if decisions else (Incident(), None, now)
-    ground, persons = last.notice_exemption, persons_of(read.quantities)
+    last = decisions[-1] if decisions else Exemption("", "", None, None, now)
+    ground, persons = last.ground, persons_of(read.quantities)
+    # That nobody could be told while nobody knew who was affected says nothing about those who are known now.
+    is_identified = ground == NoticeExemption.DIFFICULT and last.covered.is_upper_bound and not now.is_upper_bound
     excuses_all = ground == NoticeExemption.DIFFICULT or read.scope.is_legacy
     unexcused = [NOTICE_ARTICLES[law] for law in laws if not (ground and (excuses_all or law == Law.ACT))]
-    for case, moment, then in decisions:
+    for decision in decisions:
         # An earlier number still says whom a notice of its time left out.
-        number = case.exempt_persons or 0
-        if case is last:
-            number = case.exempt_persons if ground and not unexcused else 0
-        excuse = replace(then, heads=(), reach=EXCUSED, recipients=number)
-        entries.append((case.exemption_decided_on or date.min, moment, excuse))
+        number: int | None = decision.persons or 0
+        if decision is last:
+            number = last.persons if ground and not unexcused and (last.persons or not is_identified) else 0
+        excuse = replace(decision.covered, heads=(), reach=EXCUSED, recipients=number)
+        entries.append((decision.day or date.min, decision.position, excuse))
     in_order = [named for *_, named in sorted(entries, key=lambda entry: entry[:2])]
     return PersonsNotice(
         articles=[NOTICE_ARTICLES[law] for law in laws],
         issued_on=first,
         exemption=str(NoticeExemption(ground).label) if ground else "",
-        measure=last.substitute_measure,
+        measure=last.measure,
         unexcused=unexcused,
         groups=groups_of(in_order, now, laws, is_bounded=bool(persons and persons.most)),
-        is_exemption_outgrown=bool(ground) and has_grown(facts, now),
+        is_exemption_outgrown=bool(ground) and (is_identified or has_grown(last.covered, now)),
     )

@@ -16,8 +16,8 @@ def needs_review(duties: Duties) -> bool:
 
 
 def review_note(duties: Duties) -> str:
-    items = "、".join(dict.fromkeys(item for question in duties.questions for item in question.new_items))
-    return f"判定後に、項目（{items}）が増えました。" if items else "判定後に事故の内容が変わりました。"
+    has_new_items = any(question.new_items for question in duties.questions)
+    return "判定後に、項目が増えました。" if has_new_items else "判定後に事故の内容が変わりました。"
 
 
 def judgement_url(incident: Incident, duties: Duties) -> str:

@@ -14,6 +14,7 @@ from incidents.models.choices import (
 )
 from incidents.models.departments import IncidentDepartment, Part
 from incidents.models.duties import DutyAnswer, DutyReply, LeakPolicy, PublicationPolicy, ResponsePolicy
+from incidents.models.fact_records import FactRecord
 from incidents.models.incidents import Incident
 from incidents.models.kinds import CauseCode, IncidentKind
 from incidents.models.postings import ReleasePosting
@@ -43,6 +44,7 @@ __all__ = [
     "Counted",
     "DutyAnswer",
     "DutyReply",
+    "FactRecord",
     "Identifiability",
     "Incident",
     "IncidentDepartment",

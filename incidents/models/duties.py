@@ -124,6 +124,8 @@ class DutyAnswer(TrackedModel):
     # What the facts said then: an answer against them was given knowingly, one that they left is answered anew.
     suggested = models.CharField("判定時の判定（参考）", max_length=8, choices=DutyReply, blank=True)
     judged_items = models.TextField("判定時の個人情報の項目", blank=True, editable=False)
+    # The incident's `item_additions` then. Null counts as 0, and the upgrade sets -1 where one was added since.
+    judged_additions = models.IntegerField("判定時の項目の追加回数", null=True, blank=True, editable=False)
 
     class Meta:
         verbose_name = "報告義務の判定"

@@ -27,6 +27,7 @@ from incidents.models.incidents import Incident
 from printing.letterhead import SEALS
 
 DISPOSAL_KIND = "incident"  # what a 廃棄予定一覧 calls them
+WORDING_EDITION = 1  # a release that rewords the drafts adds one
 
 
 class StatementKind(models.TextChoices):
@@ -79,6 +80,8 @@ class Statement(Dispatched, CountedSaves, SealableRow, FrozenOnceIssued):
     is_voluntary = models.BooleanField("任意の報告", default=False, editable=False)
     # False in a paper of an earlier release, whose approval must not lapse because drafts say more now.
     has_particulars = models.BooleanField("詳細の記載", default=False, editable=False)
+    # Which default wording the `drafted` texts of a draft are in. The upgrade brings it to WORDING_EDITION.
+    wording_edition = models.PositiveSmallIntegerField("文案の版", default=0, editable=False)
     status = models.CharField("状態", max_length=8, choices=StatementStatus, default=StatementStatus.DRAFT)
     # The day on the paper, which chooses its layout; its Dispatch has the day on which it was sent.
     paper_day = models.DateField("書類の日付")
@@ -89,7 +92,7 @@ class Statement(Dispatched, CountedSaves, SealableRow, FrozenOnceIssued):
     seal = models.CharField("公印", max_length=8, choices=SEALS, blank=True)
     receipt_number = models.CharField("受付番号", max_length=40, blank=True, editable=False)
     issued_on = models.DateField("発出日", null=True, blank=True)
-    # incidents.duties.coverage.Coverage; null: the facts at the moment of its issue, as the trail has them.
+    # A notice's `reach` and `recipients`. Earlier releases also kept facts here, which are a FactRecord's now.
     coverage = models.JSONField("通知・報告の範囲", null=True, blank=True, editable=False)
     # The sheet as it went out.
     file = models.ForeignKey(

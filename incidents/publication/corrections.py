@@ -3,6 +3,7 @@
 import re
 import unicodedata
 from collections.abc import Iterable, Mapping
+from typing import Any
 
 from common.wareki import PartialDate, Precision
 from history.errors import DomainError
@@ -10,13 +11,15 @@ from history.facts import ChangedFact
 from incidents import occurrence
 from incidents.cases.figures import UNITS
 from incidents.models import Counted, Incident, IncidentDepartment, Quantity, Recovery
+from incidents.models.quantities import PERSONS, count_words, total_persons
 from incidents.publication.wording import WITH_MY_NUMBER, public_cause, public_words
 
 LABELS = {
     "kind": "種別", "month": "発生日", "department": "所管", "actor": "発生元", "content": "内容",
     "figures": "件数・人数", "cause": "原因",
 }  # fmt: skip
-_STILL_MISSING = re.compile("所在[がは]、?(?:分からなくなっています|不明です)|回収できていません")
+# Beside LABELS, `published_facts` may hold the former values of the facts whose change made the summary untrue.
+_STATED = "stated"
 _FIGURE = re.compile(rf"([0-9][0-9,]{{0,12}}) ?(?:{'|'.join(UNITS)})")
 
 
@@ -28,7 +31,7 @@ def facts_from(incident: Incident, shares: Iterable[IncidentDepartment], counts:
         "department": "、".join(share.name for share in shares),
         "actor": incident.actor_words,
         "content": public_words(incident),
-        "figures": "、".join(map(str, counts)),
+        "figures": "、".join(count_words(counts)),
         "cause": public_cause(incident),
     }
 
@@ -47,19 +50,46 @@ def differences(before: Mapping[str, str], now: Mapping[str, str]) -> list[Chang
 def keep_published(incident: Incident, before: dict[str, str]) -> None:
     """Whoever changes a published incident calls this with its `present_facts` before the change; unsaved."""
     published, now = incident.published_facts or before, present_facts(incident)
-    is_true = published == now and not former_figure(incident, now["content"])
-    if incident.published_facts and outdated_words(incident, now["content"]):
-        is_true = False
-    incident.published_facts = None if is_true else published
+    incident.published_facts = published if differences(published, now) or _contradicts(incident, published) else None
 
 
-def outdated_words(incident: Incident, text: str) -> str:
-    """Return the words of a summary that the facts contradict by now. 「紛失しました」 stays true after a recovery."""
-    if _claims_my_number(incident, text):
-        return WITH_MY_NUMBER
-    if incident.recovery == Recovery.ALL and (missing := _STILL_MISSING.search(text)):
-        return missing[0]
-    return ""
+def summary_facts(incident: Incident) -> dict[str, object]:
+    """Return the facts that the public page has no line for, but that its summary may speak of."""
+    return {"recovery": incident.recovery, "has_my_number": incident.has_my_number}
+
+
+def doubtful_facts(before: Mapping[str, object], now: Mapping[str, object]) -> dict[str, object]:
+    """Return those of two `summary_facts` whose change can make a summary untrue, with their former values."""
+    doubtful = {}
+    if now["recovery"] != before["recovery"] and now["recovery"] in (Recovery.PART, Recovery.ALL):
+        doubtful["recovery"] = before["recovery"]
+    if before["has_my_number"] and now["has_my_number"] is False:
+        doubtful["has_my_number"] = True
+    return doubtful
+
+
+def review_summary(incident: Incident, page: dict[str, str], before: Mapping[str, object], holds: bool | None) -> None:
+    """Note whether the summary of a published incident still `holds` after an edit; unsaved.
+
+    `page` and `before` are its `present_facts` and `summary_facts` before the edit. Without an answer a recovery is
+    progress, and a My Number that is ruled out is a correction.
+    """
+    doubtful = doubtful_facts(before, summary_facts(incident))
+    if doubtful and (holds is False or (holds is None and "has_my_number" in doubtful)):
+        published = incident.published_facts or page
+        incident.published_facts = {**published, _STATED: doubtful | published.get(_STATED, {})}
+    elif _STATED in (incident.published_facts or {}):  # the edit may have been taken back
+        keep_published(incident, page)
+
+
+def is_summary_outdated(incident: Incident, now: Mapping[str, str]) -> bool:
+    """An earlier release marked an outdated summary by keeping the published facts although none of them differed."""
+    published = incident.published_facts
+    return bool(published) and (_contradicts(incident, published) or published == now)
+
+
+def _contradicts(incident: Incident, published: Mapping[str, Any]) -> bool:
+    return any(getattr(incident, name) != value for name, value in published.get(_STATED, {}).items())
 
 
 def _claims_my_number(incident: Incident, text: str) -> bool:
@@ -76,7 +106,12 @@ def former_figure(incident: Incident, text: str) -> int | None:
     said = figures_in(text)
     rows = list(incident.quantities.filter(counted=Counted.AFFECTED, value__isnull=False)) if said else []
     now = {row.value for row in rows if not row.is_removed}
-    return None if now and now <= said else min(said & ({row.value for row in rows} - now), default=None)
+    total = total_persons(rows)
+    if (now and now <= said) or (total and total.value in said):
+        return None
+    told = incident.fact_records.values_list("coverage", flat=True) if rows else ()
+    totals = {coverage["counts"].get(PERSONS) for coverage in told}
+    return min(said & (({row.value for row in rows} | totals) - now), default=None)
 
 
 def require_present_figures(incident: Incident, text: str) -> None:

@@ -8,7 +8,7 @@ from dispatches.models import Dispatch, Status
 from incidents.models import Incident, ReleasePosting, Statement, StatementKind
 from incidents.models.statements import StatementQuerySet
 from incidents.publication.publishing import names_in, policy_on, published
-from incidents.statements.joint_releases import incidents_of
+from incidents.statements.joint_releases import incidents_of, statements_about
 
 # The trail's reasons for taking a release down, after which its correction is posted in its place.
 # `replaces_posted` reads these reasons back from the trail, so they cannot be reworded.
@@ -36,6 +36,17 @@ def obstacle(release: Statement, day: date) -> str:
     if published(Incident.objects.filter(pk__in=keys), day).count() < len(keys):
         return "公表していない事故を含むプレスリリースは、掲載できません。先に、対象の事故を全て公表してください。"
     return ""
+
+
+def is_postable_sequel(release: Statement, day: date) -> bool:
+    """Return whether a draft follows an announced release and could stand on the public page beside or after it."""
+    if release.kind != StatementKind.PRESS_RELEASE or policy_on(day) is None or replaces_posted(release):
+        return False
+    incidents = incidents_of(release)
+    if published(Incident.objects.filter(pk__in=[incident.pk for incident in incidents]), day).count() < len(incidents):
+        return False
+    earlier = (statements_about(incident).sent().filter(kind=release.kind) for incident in incidents)
+    return any(releases.exists() for releases in earlier)
 
 
 def possible_names(release: Statement) -> list[str]:

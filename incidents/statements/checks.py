@@ -284,7 +284,11 @@ def drafted_from(facts: Sequence[Facts], statement: Statement, wording: Mapping)
 def _composed(facts: Sequence[Facts], statement: Statement, wording: Mapping) -> list[composition.Drafted]:
     if wording.get("letterhead"):
         facts = [replace(one, details=form_items.details_of(statement, one)) for one in facts]
-    facts = [replace(case, kind=statement.kind, has_particulars=statement.has_particulars) for case in facts]
+    stored_keys = {section.key for section in statement.sections.all()} if statement.pk else set()
+    facts = [
+        replace(case, kind=statement.kind, has_particulars=statement.has_particulars, stored_keys=stored_keys)
+        for case in facts
+    ]
     return composition.draft_jointly(facts, statement.kind, statement.law, wording)
 
 

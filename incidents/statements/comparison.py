@@ -2,12 +2,11 @@
 
 import re
 import unicodedata
-from collections.abc import Iterable
 from dataclasses import dataclass
 
 from django.utils.safestring import SafeString
 
-from incidents.models import Quantity, Statement, StatementSection
+from incidents.models import Statement, StatementSection
 from printing import marks
 
 _NUMBER = re.compile(r"[0-9][0-9,]*")
@@ -31,25 +30,10 @@ class Compared:
     differs: bool
 
 
-@dataclass(frozen=True)
-class Told:
-    """件数・人数の照合: a figure of the facts, and the issued statements in which it does not stand."""
-
-    quantity: Quantity
-    missing: list[Statement]
-
-
 def compare(one: Statement, other: Statement) -> list[Compared]:
     """The sections of both, in the order of the first; what only the second has stands at the end."""
     left, right = _sections(one), _sections(other)
     return [_compared(key, left.get(key), right.get(key)) for key in dict.fromkeys([*left, *right])]
-
-
-def told_figures(quantities: Iterable[Quantity], issued: Iterable[Statement]) -> list[Told]:
-    """Each figure against the texts of the issued statements (their sections at hand)."""
-    texts = [(row, numbers_in("\n".join(one.text for one in _sections(row).values()))) for row in issued]
-    known = [one for one in quantities if one.value is not None]
-    return [Told(one, [row for row, numbers in texts if one.value not in numbers]) for one in known]
 
 
 def _sections(statement: Statement) -> dict[str, StatementSection]:

@@ -15,24 +15,26 @@ from dispatches.papers import PaperStatus
 from history.facts import ChangedFact, Fact
 from history.writing import Actor
 from incidents.audiences.messages import COMMISSION
+from incidents.audiences.updates import changes_since
 from incidents.models import LEAK_REPORTS, Incident, IncidentStatus, Statement, StatementKind
-from incidents.models.tellings import Audience, Means, Reach, Telling
+from incidents.models.tellings import Audience, Means, Reach, ReportKind, Telling
 from incidents.publication.postings import replacement_note
-from incidents.publication.services.postings import post_correction, take_down_outdated
+from incidents.publication.services.postings import post_announced, post_correction, take_down_outdated
 from incidents.publication.services.publishing import is_published, publish_announced, published_with
 from incidents.publication.wording import FOR_OUTSIDE, is_bare, public_words
 from incidents.statements import form_items, services, typed_texts
 from incidents.statements.cautions import cautions_of
-from incidents.statements.changes import changed_sections, changes_of, dated, day_at_issue, head_facts
+from incidents.statements.changes import changes_of, dated, day_at_issue, head_facts
 from incidents.statements.checks import finished_page, known_day
 from incidents.statements.joint_releases import incidents_of
 from incidents.statements.recipients import notice_recipients
 from organization.municipality import organ_name
 
-_COMMISSION = {"audience": Audience.STATE, "name": COMMISSION, "means": Means.FORM}
+_COMMISSION = {"audience": Audience.STATE, "name": COMMISSION, "means": Means.FORM, "is_commission": True}
 # Whom a kind of paper tells, as values of a Telling.
 RECIPIENTS: Mapping[str, dict[str, Any]] = {
-    **dict.fromkeys(LEAK_REPORTS, _COMMISSION),
+    StatementKind.PROMPT: {**_COMMISSION, "report_kind": ReportKind.PROMPT},
+    StatementKind.FINAL: {**_COMMISSION, "report_kind": ReportKind.FINAL},
     StatementKind.NOTICE: {"audience": Audience.PERSONS, "means": Means.LETTER},
 }
 _WAYS: Mapping[str, Sequence[str]] = {
@@ -80,7 +82,7 @@ class Statements(PaperKind):
         return changes_of(row, dispatch, day_at_issue(row.paper_day))
 
     def changes_since_issue(self, row: Statement) -> list[ChangedFact]:
-        return changed_sections(row)
+        return changes_since(row)
 
     def take_facts(self, row: Statement, on: date, actor: Actor) -> None:
         services.take_facts(row, actor)
@@ -122,6 +124,8 @@ class Statements(PaperKind):
             _note_telling(row, dispatch, actor, action)
         if dispatch.options.get("publishes") and dispatch.counts_from:
             publish_announced(row, announced_on=dispatch.counts_from, on=on, actor=actor)
+        if dispatch.options.get("posts") and dispatch.counts_from and before is None:
+            post_announced(row, on=on, actor=actor)
         if dispatch.replaces_id and dispatch.counts_from:
             post_correction(row, on=on, actor=actor)
         if not dispatch.counts_from:
@@ -130,6 +134,8 @@ class Statements(PaperKind):
             )
 
     def sending_note(self, row: Statement, dispatch: Dispatch) -> str:
+        if dispatch.options.get("posts"):
+            return "送付を登録すると、この続報の全文を公表ページに掲載します。"
         if dispatch.options.get("publishes") and published_with(row):
             return "送付日を公表日として、対外的な概要を公表ページにも掲載します。掲載は取り消せません。"
         if dispatch.replaces_id:

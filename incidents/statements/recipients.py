@@ -6,22 +6,22 @@ from django.utils import timezone
 from dispatches import kinds
 from dispatches.models import Dispatch
 from dispatches.services.rows import of_draft
-from incidents.duties.facts import persons_of
 from incidents.duties.groups import Groups
 from incidents.duties.standing import duties_of
-from incidents.models import Reach, Statement
+from incidents.models import Certainty, Reach, Statement
+from incidents.models.quantities import total_persons
 from incidents.statements.facts import quantities_of
 
 
 def notice_recipients(statement: Statement) -> tuple[Groups, str, int | None]:
     """The groups, which of them is offered (none for a correction), and its number while the count is exact."""
     groups = duties_of(statement.incident, timezone.localdate()).notice.groups
-    counted = persons_of(quantities_of(statement.incident))
+    counted = total_persons(quantities_of(statement.incident))
     sizes = {Reach.OWED: groups.owed, Reach.RETURNED: groups.returned, Reach.TOLD: groups.told}
     reach, number = next(((reach, number) for reach, number in sizes.items() if number), (Reach.OWED, groups.excused))
     if replaced := _replaced(statement):  # it goes to those who had the paper
         return groups, "", replaced.options.get("persons")
-    return groups, reach, number if counted and counted.least == counted.most else None
+    return groups, reach, number if counted and counted.certainty == Certainty.EXACT else None
 
 
 def checked_reach(statement: Statement, reach: str, persons: int | None) -> str:

@@ -1,7 +1,7 @@
 """事故の書類: drafted from the facts, edited, drafted anew, issued or dropped; what was issued never changes again."""
 
 from collections.abc import Iterable, Mapping
-from dataclasses import asdict, replace
+from dataclasses import replace
 from datetime import date
 from typing import NamedTuple
 from uuid import UUID, uuid4
@@ -24,16 +24,18 @@ from history.facts import ChangedFact, changes
 from history.once import once, sent_before
 from history.writing import Actor
 from incidents.audiences import sequels
+from incidents.audiences.services import record_paper
 from incidents.cases.services.receipts import receipt_number_of
 from incidents.models import (
     Incident,
     IncidentStatus,
     JointIncident,
     Statement,
+    StatementKind,
     StatementSection,
     StatementStatus,
 )
-from incidents.models.statements import DUTY_PAPERS
+from incidents.models.statements import WORDING_EDITION
 from incidents.publication.postings import PAPER_CORRECTED
 from incidents.publication.services.postings import take_down_outdated
 from incidents.publication.services.publishing import require_not_held
@@ -61,7 +63,7 @@ from incidents.statements.checks import (
     wording_of,
 )
 from incidents.statements.contacts import without_leavers
-from incidents.statements.coverage import named_by
+from incidents.statements.coverage import addressed_by
 from incidents.statements.facts import facts_of
 from incidents.statements.files import NOTICE, STATEMENT
 from incidents.statements.joint_releases import incidents_of
@@ -108,6 +110,7 @@ def compose_statement(
 ) -> Statement:
     """Unsaved, with the title and issuer that the facts give. Raises NoLayout."""
     row = Statement(incident=incident, kind=kind, law=law, paper_day=paper_day, has_particulars=True)
+    row.wording_edition = WORDING_EDITION
     head = {
         fact.name: fact.value for fact in head_facts(row, [facts_of(one, paper_day) for one in (incident, *others)])
     }
@@ -302,6 +305,7 @@ def issue_statement(
     particulars: Particulars = NO_PARTICULARS,
     reach: str = "",
     publishes: bool = False,
+    posts: bool = False,
 ) -> Statement:
     """書類の発出: the sheet as it stands is kept as PDF and never changes again; `on` is today.
 
@@ -315,8 +319,8 @@ def issue_statement(
     if facts_checked:
         row = refresh_statement(row, on=on, actor=actor)
     _require_fit(row, issued_on, on)
-    if row.kind in DUTY_PAPERS:
-        row.coverage = asdict(named_by(row, persons, reach))
+    if row.kind == StatementKind.NOTICE:
+        row.coverage = addressed_by(row, persons, reach)
     particulars, drafted_day = replace(particulars, way=particulars.way or means), row.paper_day
     with issues.issue(
         row.PAPER_KIND, row, issued_on=issued_on, on=on, actor=actor, particulars=particulars
@@ -324,6 +328,8 @@ def issue_statement(
         dispatch.options = {"records_telling": records_telling, "persons": persons}
         if publishes:  # its sending then records the day of publication too
             dispatch.options["publishes"] = True
+        if posts:  # its sending then puts it on the public page
+            dispatch.options["posts"] = True
         if row.paper_day != drafted_day:
             _take_sections(row, actor, "issue_statement", only=DATE_SECTION)
         for section in (one for one in row.sections.all() if one.is_empty_advice and not one.is_removed):
@@ -337,6 +343,7 @@ def issue_statement(
         else:
             row.file = issued.keep_sealed(code_of(row), row, pdf, key=row.key, purpose=NOTICE, actor=actor)
         row.store_as(actor, action="issue_statement")
+        record_paper(row, actor=actor)
     if dispatch.replaces:
         take_down_outdated(Statement.objects.filter(pk=dispatch.replaces.row), reason=PAPER_CORRECTED, actor=actor)
     return row
@@ -390,6 +397,7 @@ def draft_correction(old: Statement, sentence: str, on: date, actor: Actor) -> S
     row = Statement(**kept, title=old.title.removesuffix("（訂正）")[:196] + "（訂正）", paper_day=on, token=uuid4())
     row.is_voluntary = old.is_voluntary
     row.has_particulars = old.has_particulars
+    row.wording_edition = WORDING_EDITION
     if old.issuer == form_items.signer(old):
         row.issuer = form_items.signer(row)
     give_key(row)

@@ -13,6 +13,7 @@ from django.utils.functional import cached_property
 from django.views.decorators.cache import cache_control
 from django.views.decorators.http import require_GET
 
+from common.explicit_answers import ask, yes_or_no
 from common.repeated_reads import shares_reads
 from common.views import go_to
 from dispatches.forms import LATER
@@ -23,6 +24,7 @@ from history.casekeys import CaseKeyErased
 from incidents.cases.steps import paper_url
 from incidents.cases.views.answering import LIST_PAGE, IncidentFormView, find_incident
 from incidents.models import LEAK_REPORTS, Incident, IncidentStatus, Statement, StatementKind, StatementStatus
+from incidents.publication.postings import is_postable_sequel, possible_names
 from incidents.publication.services.publishing import published_with
 from incidents.publication.wording import FOR_OUTSIDE, is_bare, public_words
 from incidents.statements import completeness, form_items, services
@@ -35,7 +37,7 @@ from incidents.statements.checks import (
     sections_to_edit,
     undecided_heads,
 )
-from incidents.statements.comparison import compare, told_figures
+from incidents.statements.comparison import compare
 from incidents.statements.completion import complete_statement, rewrite_statement, unlisted_measures
 from incidents.statements.forms import CompleteStatementForm, DraftStatementForm, IssueForm, StatementForm
 from incidents.statements.joint_releases import incidents_of, readable
@@ -60,7 +62,7 @@ _unkept = cache_control(private=True, no_store=True)  # a browser's copy would o
 
 
 def statements_panel(incident: Incident, rows: list[Statement]) -> dict[str, Any]:
-    """書類: each with its state and what it lacks, and whether the figures stand in all that went out."""
+    """書類: each with its state and what it lacks."""
     prefetch_related_objects(rows, "sections")
     kept = [row for row in rows if not row.is_destroyed]
     issued = [row for row in kept if row.status == StatementStatus.ISSUED]
@@ -69,7 +71,6 @@ def statements_panel(incident: Incident, rows: list[Statement]) -> dict[str, Any
         "statements": [(row, _lacking(row) if row.pk in drafts else []) for row in rows],
         "statements_mark": CANCELLED if incident.status == IncidentStatus.CANCELLED else "",
         "may_compare": len(issued) > 1,
-        "told_figures": told_figures(incident.counts, issued) if issued else [],
     }
 
 
@@ -273,7 +274,17 @@ class IssueStatementView(IssueMixin, WordedStatementView):
                     "発表を登録すると、その日を公表日として、対外的な概要を公表ページにも掲載します。"
                     "掲載は取り消せません。"
                 )
+            if is_postable_sequel(self.object, self.today):
+                form.fields["posts"] = ask(self._posting_question(), required=SUBMIT not in form.data)
+                form.needed = form.needed | {"posts"}
         return form
+
+    def _posting_question(self) -> forms.Field:
+        field = yes_or_no("公表ページへの掲載", yes="この続報の全文を掲載する", no="掲載しない")
+        field.help_text = "発表を登録したときに掲載します。"
+        if names := "、".join(possible_names(self.object)):
+            field.help_text += f"学校名・個人名と思われる語（{names}）があります。掲載してよいか、確認してください。"
+        return field
 
     def get_success_message(self, result: Any) -> str:
         later = "送付は未登録です。" if self.particulars.sends_later else ""

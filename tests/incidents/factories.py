@@ -9,6 +9,7 @@ from django.utils import timezone
 
 from files.models import StoredFile
 from history.writing import SYSTEM, Actor
+from incidents.audiences.services import record_paper
 from incidents.cases import sharing
 from incidents.cases.figures import parse
 from incidents.cases.services.reporting import EDITABLE, accept_incident, edit_incident, report_incident
@@ -50,7 +51,7 @@ def reported(department: Department | None = None, figures: str = "2名分", **v
 def edited(incident: Incident, figures: str = "", actor: Actor = SYSTEM, **given: Any) -> Incident:
     """The case after an edit of today: `given` instead of what stands, `departments` as typed, and these figures."""
     shared = sharing.parse(given.pop("departments")) if "departments" in given else None
-    said = {name: given.pop(name) for name in ("reason", "names_checked") if name in given}
+    said = {name: given.pop(name) for name in ("reason", "names_checked", "item_change") if name in given}
     values = {name: getattr(incident, name) for name in EDITABLE} | given
     today = timezone.localdate()
     return edit_incident(
@@ -81,6 +82,15 @@ def answered(incident: Incident, on: date, **replies: str) -> Incident:
 
 def sent(incident: Incident, kind: str, on: date, law: str = "", file: StoredFile | None = None) -> Statement:
     """A sheet about `incident` that went out on a day, as `file`."""
+    paper = sent_by_earlier_release(incident, kind, on, law, file)
+    record_paper(paper, actor=SYSTEM, action="load_demo")
+    return paper
+
+
+def sent_by_earlier_release(
+    incident: Incident, kind: str, on: date, law: str = "", file: StoredFile | None = None
+) -> Statement:
+    """Return such a sheet without a record of its facts."""
     return Statement(
         incident=incident,
         kind=kind,

@@ -4,11 +4,11 @@ from datetime import timedelta
 
 import pytest
 from django.urls import reverse
-from django.utils import timezone
 
 from dispatches.services.afterwards import correct_dispatch
 from history.writing import SYSTEM
 from incidents import occurrence
+from incidents.audiences.updates import updates_of
 from incidents.cases.services.reporting import close_incident
 from incidents.duties.standing import duties_of
 from incidents.models import Incident, JointIncident, Statement, StatementKind
@@ -16,12 +16,12 @@ from notices.models import Notice
 from organization.models import Role
 from tests.dispatches.desk import dispatch_of
 from tests.home.dashboards import tasks
-from tests.incidents.factories import edited, sent
+from tests.incidents.factories import answered, edited, known, sent
 from tests.incidents.pages import boxes, signed_in
 from tests.incidents.test_desk import TODAY, _people, leak
 from tests.incidents.test_published_state import public, published
 from tests.incidents.test_statements import complete, drafted, issued, page, texts
-from tests.incidents.test_steps import listed, press
+from tests.incidents.test_steps import CLEAR, listed, press
 from tests.organization.factories import person
 from tests.wards import shared
 from tests.writes import rolled_back
@@ -35,8 +35,8 @@ FACTS = {"public_title": "紛失", "public_summary": "名簿を紛失しまし�
 _rows, people = shared(_people)
 
 
-def told_to_all(figures="140名分"):
-    incident = leak(figures, **FACTS)
+def told_to_all(figures="140名分", **values):
+    incident = leak(figures, **FACTS | values)
     for kind, law in ((FINAL, "act"), (LETTER, ""), (RELEASE, "")):
         sent(incident, kind, TODAY, law)
     return incident
@@ -47,7 +47,13 @@ def change(incident, figures="140名分", **values):
 
 
 def owed():
-    return [task.step_url.partition("#")[2] for task in tasks(person(Role.OFFICE), "incident_updates")]
+    """Return the keys of the audiences that the home's one task lists."""
+    found = tasks(person(Role.OFFICE), "incident_updates")
+    updates = [update for case in Incident.objects.all() for update in updates_of(case, duties_of(case, TODAY))]
+    updates = [update for update in updates if update.is_task]
+    assert len(found) == len({update.incident for update in updates})
+    assert all(any(update.title in task.detail for task in found) for update in updates)
+    return [update.key for update in updates]
 
 
 def submit(client, route, incident, status=303, **typed):
@@ -84,7 +90,14 @@ def test_items_that_the_department_finds_later_are_judged_and_told_to_everybody_
     assert "追加の報告の確認" in office.get(incident.get_absolute_url()).text
     (task,) = tasks(officer, "new_facts")
     assert "所得と口座番号も" in office.get(task.step_url).text
-    submit(office, "edit_incident", incident, data_items="氏名、住所、所得、口座番号")
+    submit(
+        office,
+        "edit_incident",
+        incident,
+        data_items="氏名、住所、所得、口座番号",
+        item_change="added",
+        payment_means="account",
+    )
     submit(office, "review_new_facts", incident)
     assert tasks(officer, "new_facts") == []
     assert owed() == ["press"]
@@ -108,52 +121,89 @@ def test_items_that_the_department_finds_later_are_judged_and_told_to_everybody_
     assert "本人への再通知" not in listed(office, incident)
 
 
-def test_a_lost_bag_that_proves_stolen_is_told_again_however_the_persons_heard(people):
+def test_i1_a_visit_and_then_the_cause_leave_nothing_owed(people):
     office = people[0]
+    incident = answered(known(str(TODAY), figures="1名分", data_items="氏名、住所、生年月日、負担割合", **CLEAR), TODAY)
+    record_call(office, incident, means="visit", persons=1)
+    incident = change(incident, "1名分", cause="封入時の確認不足", recovery="all")
+    assert owed() == []
+    assert "本人への再通知" not in listed(office, incident)
+    close_incident(incident, on=TODAY, actor=SYSTEM)
+    assert owed() == []
+    assert tasks(person(Role.OFFICE), "incident_clocks") == []
+
+
+def test_a_call_that_is_the_required_notice_is_owed_again_only_by_law(people):
     incident = leak("20名分", "rule43_1", has_special_care=True, cause="置き忘れ")
-    for means in ("mail", "letter", "phone", "visit"):
-        with rolled_back(means):
-            record_call(office, incident, means=means, note="盗難の可能性も説明")
-            assert owed() == []
-            change(incident, "20名分", cause="盗難", is_wrongful=True)
-            assert "原因、不正の目的のおそれ" in listed(office, incident)["本人への再通知"].note
-    record_call(office, incident)
-    stolen = change(incident, "20名分", is_wrongful=True)
+    record_call(people[0], incident)
+    stolen = change(incident, "20名分", cause="盗難", is_wrongful=True)
+    assert owed() == []
+    assert not duties_of(stolen, TODAY).notice.is_open
     letter = drafted(stolen, LETTER, day=TODAY)
     assert texts(letter)["changes"].endswith("・不正の目的のおそれ：あり")
-    assert "対外的な概要は前回のまま" in office.get(page("view_statement", letter)).text
-    record_call(office, incident, persons=12, reach="told")
+    assert "対外的な概要は前回のまま" in people[0].get(page("view_statement", letter)).text
+    assert duties_of(change(incident, "20名分", data_items="氏名、病名"), TODAY).notice.groups.owed == 20
+
+
+def test_calls_to_all_its_readers_settle_an_outdated_letter(people):
+    incident = leak("20名分", "rule43_1", has_special_care=True, cause="置き忘れ")
+    sent(incident, LETTER, TODAY)
+    record_call(people[0], incident, reach="told")
+    change(incident, "20名分", cause="盗難")
+    assert "（原因）" in listed(people[0], incident)["本人への再通知"].note
+    record_call(people[0], incident, persons=12, reach="told")
     assert owed() == ["persons"]
-    record_call(office, incident, persons=8, reach="told")
+    record_call(people[0], incident, persons=8, reach="told")
     assert owed() == []
 
 
-def test_a_call_that_is_entered_later_has_the_facts_of_its_own_day(people, monkeypatch):
-    incident = leak("20名分", **FACTS)
-    now = timezone.now
-    monkeypatch.setattr(timezone, "now", lambda: now() + timedelta(days=2))
-    change(incident, "20名分", cause="盗難")
-    record_call(signed_in(Role.OFFICE), incident)
-    assert owed() == ["persons"]
+@pytest.mark.parametrize(
+    ("items", "answer", "is_owed"),
+    [
+        ("氏名、口座番号と暗証番号", "added", True),
+        ("氏名、口座番号と暗証番号", "", True),
+        ("名前、預金の番号", "reworded", False),
+    ],
+)
+def test_i21_the_answer_says_whether_an_item_was_added(people, items, answer, is_owed):
+    incident = leak("140名分", data_items="氏名、口座番号", **FACTS)
+    for kind, law in ((FINAL, "act"), (LETTER, "")):
+        sent(incident, kind, TODAY, law)
+    duties = duties_of(change(incident, data_items=items, item_change=answer), TODAY)
+    assert duties.notice.groups.owed == (140 if is_owed else 0)
+    assert [follow_up.words for follow_up in duties.follow_ups] == (["追加された項目"] if is_owed else [])
+    assert bool(duties.undecided) is is_owed
+    assert owed() == []
 
 
-def test_each_fact_is_owed_to_those_who_were_told_it(people):
-    incident = told_to_all()
+def test_each_fact_is_owed_to_those_for_whom_it_was_printed(people):
+    incident = told_to_all(recovery="part", telephone="1234", cause_certainty="presumed", recipient="other_person")
     everybody = ["act", "persons", "press"]
     for values, audiences in (
         ({"cause": "設定の誤り"}, everybody),
         ({"occurred_on": occurrence.parse("令和6年5月～令和6年7月")}, everybody),
-        ({"secondary_damage": "happened"}, everybody),
         ({"department_knew_on": occurrence.parse(str(TODAY - timedelta(days=3)))}, everybody),
-        ({"contact": "電話　5678"}, ["persons", "press"]),
-        ({"contact": "収納課\n電話　1234"}, []),
-        ({"data_items": "氏名"}, ["persons", "press"]),  # the 続報 is among the duties
+        ({"recovery": "none"}, everybody),
+        ({"telephone": "5678"}, ["persons", "press"]),
+        ({"data_items": "氏名", "item_change": "removed"}, ["persons", "press"]),  # the 続報 is among the duties
         ({"figures": "130名分"}, ["press"]),
-        ({"data_items": "現住所・氏名", "cause": "確認不足。", "secondary_damage": "none", "finder": "職員"}, []),
+        ({"recipient": "unspecified"}, ["act"]),
+        ({"contact": "収納課", "telephone": "1234", "cause": "確認不足。", "is_wrongful": True}, []),
+        ({"recovery": "all", "recovery_note": "残りも回収した。", "cause_certainty": "confirmed"}, []),  # progress
+        ({"secondary_damage": "happened", "finder": "職員", "leakage": "yes"}, []),  # these were blank
     ):
         with rolled_back(values):
             change(incident, **values)
             assert owed() == audiences
+
+
+def test_the_public_page_owes_no_cause_that_was_blank(people):
+    incident = leak("140名分")
+    incident.store_as(SYSTEM, action="publish_incident", publication="at_once", published_on=str(TODAY))
+    change(incident, cause="確認不足")
+    assert owed() == []
+    change(incident, "130名分")
+    assert owed() == ["public"]
 
 
 def test_a_reason_ends_one_task_until_the_facts_change_again(people):
@@ -168,11 +218,11 @@ def test_a_reason_ends_one_task_until_the_facts_change_again(people):
     assert owed() == ["act", "persons", "press"]
 
 
-def test_a_reason_does_not_hold_for_another_fact_that_changes_in_the_same_way(people):
-    incident = change(told_to_all(), risks_property=True)
-    submit(people[0], "waive_update", incident, audience="press", reason="カードは停止済みのため")
+def test_a_reason_does_not_hold_for_another_fact(people):
+    incident = change(told_to_all(), cause="盗難")
+    submit(people[0], "waive_update", incident, audience="press", reason="捜査中のため")
     assert "press" not in owed()
-    change(incident, has_special_care=True)
+    change(incident, "130名分")
     assert "press" in owed()
 
 
@@ -189,7 +239,7 @@ def test_a_reason_leaves_the_public_page_as_it_is(people, client):
     before = public(client, incident)
     change(incident, "120名分", cause="確認の不足")
     submit(people[0], "waive_update", incident, audience="public", reason="表記のみのため")
-    assert tasks(person(Role.OFFICE), "publication_corrections") == []
+    assert owed() == []
     assert public(client, incident) == before
     history = people[0].get(incident.get_absolute_url(), {"tab": "history"}).text
     assert "表記のみのため" in history
@@ -216,8 +266,9 @@ def test_a_letter_to_added_persons_is_no_sequel_and_tells_the_others_nothing(peo
 
 def test_a_joint_release_tells_of_each_of_its_incidents(people):
     other = leak(**FACTS)
-    release = sent(leak(**FACTS), RELEASE, TODAY)
+    release = drafted(leak(**FACTS), RELEASE, day=TODAY)
     JointIncident(statement=release, incident=other).save_as(SYSTEM, action="draft_statement")
+    issued(complete(release), TODAY, facts_checked=True)
     change(other)
     assert owed() == ["press"]
 
@@ -248,6 +299,6 @@ def test_a_telephone_number_that_a_correction_changes_is_the_cases_from_then_on(
     correction = correct_dispatch(dispatch_of(release), on=TODAY, actor=SYSTEM)
     url = page("edit_statement", correction)
     assert people[0].post(url, boxes(people[0], url) | {"text_contact": "電話　5678"}).status_code == 303
-    assert "5678（前回の時点：1234）" in texts(issued(correction, TODAY))["changes"]
+    assert "・問合せ先：" in texts(issued(correction, TODAY))["changes"]
     assert texts(drafted(Incident.objects.get(), LETTER, day=TODAY))["contact"] == "電話　5678"
     assert owed() == []

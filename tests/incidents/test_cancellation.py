@@ -47,12 +47,9 @@ def test_the_department_of_a_duplicate_is_led_to_the_remaining_incident():
     assert owed() == []
 
 
-def test_whoever_heard_of_the_cancellation_is_owed_the_news_of_the_restoration():
+def test_a_call_alone_makes_no_news_of_the_cancellation_owed():
     office = signed_in(Role.OFFICE)
-    incident = told_to_all()
+    incident = leak("20名分")
+    record_call(office, incident)
     submit(office, "cancel_incident", incident, reason="金庫で見つかったため")
-    record_call(office, incident, reach="told", persons=140)
-    submit(office, "undo_incident_cancellation", incident, reason="別の書類だったため")
-    assert owed() == ["persons"]
-    record_call(office, incident, reach="told", persons=140)
     assert owed() == []

@@ -11,8 +11,9 @@ from dispatches.services.afterwards import correct_dispatch
 from dispatches.services.issues import Particulars
 from history.writing import SYSTEM
 from incidents.cases.services.reporting import StillOpen, close_incident
-from incidents.duties.coverage import Coverage, items_in
+from incidents.duties.coverage import Coverage
 from incidents.duties.groups import groups_of
+from incidents.duties.services.duties import exempt_notice
 from incidents.duties.services.tellings import edit_tellings, remove_telling
 from incidents.models import Telling
 from tests.dispatches.desk import dispatch_of
@@ -148,12 +149,33 @@ def test_a_telling_counts_before_the_count_is_known():
     assert numbers(changed(incident, "120名分")) == (50, 0, 0, 70)
 
 
+def test_an_upper_bound_is_no_number_of_persons_and_its_exemption_ends_when_they_are_known(office):
+    incident = leak("最大約1,450名分")
+    told(incident, 12)
+    assert duties(incident).notice.remainder.startswith("本人は最大約1,450名分です。通知済み12人。残りの本人（人数は")
+    exempt_notice(incident, exemption="difficult", measure="公表", lock=incident.lock, on=TODAY, actor=SYSTEM)
+    assert not duties(incident).notice.is_open
+    assert numbers(changed(incident, "212名分")) == (12, 0, 0, 200)
+    assert "本人が特定されました" in duties(changed(incident, "212名分")).notice.remainder
+
+
+def test_a_report_to_the_commission_is_chosen_and_its_note_is_not_read(office):
+    incident = leak()
+    url = reverse("edit_tellings", args=[incident.pk])
+    line = {"told_on": "R6.5.11", "means": "form", "note": "速報の後に提出", "commission": "final"}
+    assert "相手を「国」に" in post(office, url, audience="police", **line).text
+    assert post(office, url, audience="state", **line).status_code == 303
+    row = incident.tellings.get()
+    assert (row.name, row.is_commission, row.report_kind) == ("個人情報保護委員会", True, "final")
+    assert boxes(office, reverse("edit_telling", args=[incident.pk, row.pk]))["commission"] == "final"
+
+
 def entry(words):
     """「owed:60」; 「owed:60:80」 while 80 were counted; 「owed:60:old」 before an item was added."""
     reach, number, then = [*words.split(":"), "", ""][:3]
     counts = {} if then == "unknown" else {"名分": int(then) if then.isdecimal() else 120}
-    items = ["氏名"] if then == "old" else ["氏名", "住所"]
-    return Coverage(counts, items, recipients=int(number) if number else None, reach=reach)
+    items, additions = ("氏名", -1) if then == "old" else ("氏名、住所", 0)
+    return Coverage(counts, items, recipients=int(number) if number else None, reach=reach, item_additions=additions)
 
 
 @pytest.mark.parametrize(
@@ -182,7 +204,7 @@ def entry(words):
     ],
 )
 def test_the_groups_add_up(entries, total, expected):
-    now = Coverage({"名分": total}, ["氏名", "住所"])
+    now = Coverage({"名分": total}, "氏名、住所")
     groups = groups_of([entry(one) for one in entries.split()], now, [], is_bounded=True)
     assert (groups.told, groups.returned, groups.excused, groups.owed) == expected
     assert groups.is_met == (not expected[1] and not expected[3])
@@ -194,23 +216,24 @@ def test_the_groups_add_up(entries, total, expected):
 )
 def test_while_the_count_is_open_only_an_entry_for_everybody_meets_the_duty(entries, is_met):
     found = [entry(f"{one}{':' * (2 - one.count(':'))}unknown") for one in entries.split()]
-    assert groups_of(found, Coverage({}, ["氏名"]), [], is_bounded=False).is_met is is_met
+    assert groups_of(found, Coverage({}, "氏名、住所"), [], is_bounded=False).is_met is is_met
 
 
 @pytest.mark.parametrize(
-    ("counts", "items", "words"),
+    ("counts", "additions", "words"),
     [
-        ({"名分": 250}, "住所・氏名等", ""),
-        ({"名分": 300, "世帯": 120}, "氏名および現住所", ""),
-        ({"名分": 301}, "氏名", "残りの1名分"),
-        ({"世帯": 900}, "氏名", "残りの900世帯"),
-        ({"名分": 300}, "氏名、住所、家族の氏名、口座番号", "追加された項目（家族の氏名、口座番号）"),
-        ({"名分": 500}, "氏名、住所、口座", "追加された項目（口座）、増加した200名分"),
+        ({"名分": 250}, 0, ""),
+        ({"名分": 300, "世帯": 120}, 0, ""),
+        ({"名分": 301}, 0, "残りの1名分"),
+        ({"世帯": 900}, 0, "残りの900世帯"),
+        ({"名分": 300}, 1, "追加された項目"),
+        ({"名分": 500}, 1, "追加された項目、増加した200名分"),
     ],
 )
-def test_only_more_persons_or_items_leave_a_gap(counts, items, words):
-    notice = Coverage({"名分": 300}, ["氏名", "住所"])
-    assert groups_of([notice], Coverage(counts, items_in(items)), [], is_bounded="名分" in counts).gap == words
+def test_only_more_persons_or_items_leave_a_gap(counts, additions, words):
+    notice = Coverage({"名分": 300}, "氏名、住所")
+    now = Coverage(counts, "名前と所在地", item_additions=additions)
+    assert groups_of([notice], now, [], is_bounded="名分" in counts).gap == words
 
 
 def test_the_page_says_whom_it_has_not_counted_and_what_it_assumes_after_the_count_fell(office):

@@ -72,11 +72,11 @@ def test_whatever_changes_after_the_final_report_is_reported():
     for figures, values, words in (
         ("250名分", {}, "件数・人数の変更（300名分→250名分）"),
         ("", {}, "件数・人数の変更（300名分→不明）"),
-        ("300名分", {"data_items": "氏名"}, "除かれた項目（住所）"),
+        ("300名分", {"data_items": "氏名", "item_change": "removed"}, "除かれた項目"),
     ):
         with rolled_back(words):
             assert owed(changed(incident, figures, **values)) == [("続報", words)]
-    assert owed(changed(incident, "300名分", data_items="氏名、現住所")) == []
+    assert owed(changed(incident, "300名分", data_items="氏名、現住所", item_change="reworded")) == []
     sent(changed(incident, "250名分"), PROMPT, TODAY, law="act")
     assert owed(changed(incident, "300名分")) == [("続報", "増加した50名分")]
 

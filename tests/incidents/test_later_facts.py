@@ -6,31 +6,45 @@ import pytest
 
 from history.writing import SYSTEM
 from incidents.publication.corrections import require_present_figures
-from incidents.publication.wording import built_summary
 from organization.models import Role
 from tests.home.dashboards import tasks
 from tests.incidents.factories import answered, known
-from tests.incidents.test_audiences import change
+from tests.incidents.pages import signed_in
+from tests.incidents.test_audiences import change, owed, submit
 from tests.incidents.test_desk import CLEAR, TODAY, leak
 from tests.organization.factories import person
+from tests.writes import rolled_back
 
 pytestmark = pytest.mark.django_db
 
 
-@pytest.mark.parametrize(
-    ("way", "later", "count"),
-    [("missing", {"recovery": "all"}, 1), ("lost", {"recovery": "all"}, 0), ("lost", {"has_my_number": False}, 1)],
-)
-def test_a_public_summary_that_became_false_is_to_be_corrected(way, later, count):
-    officer = person(Role.OFFICE)
+@pytest.mark.parametrize("later", [{"recovery": "all"}, {"has_my_number": "no"}])
+def test_whoever_changes_what_a_public_summary_may_speak_of_says_whether_it_holds(later):
+    office = signed_in(Role.OFFICE)
     first = {"recovery": "none", "has_my_number": True}
-    incident = change(leak("140名分"), **first)
-    incident.public_summary = built_summary(incident, way, "名簿", "")
+    incident = change(leak("140名分", public_summary="名簿を探しています。"), **first)
+    incident.store_as(SYSTEM, action="publish_incident", publication="at_once", published_on=str(TODAY))
+    asked = submit(office, "edit_incident", incident, 422, **later)
+    assert list(asked.context["form"].errors) == ["summary_holds"]
+    assert "「名簿を探しています。」" in asked.text
+    with rolled_back():
+        submit(office, "edit_incident", incident, summary_holds="yes", **later)
+        assert owed() == []
+    submit(office, "edit_incident", incident, summary_holds="no", **later)
+    assert owed() == ["public"]
+    with rolled_back():
+        change(incident, **first)
+        assert owed() == []
+    submit(office, "decide_publication", incident, public_summary="名簿が見つかりました。", reason="回収したため")
+    assert owed() == []
+
+
+@pytest.mark.parametrize(("later", "audiences"), [({"recovery": "all"}, []), ({"has_my_number": False}, ["public"])])
+def test_without_an_answer_only_a_correction_outdates_the_summary(later, audiences):
+    incident = change(leak("140名分"), recovery="none", has_my_number=True)
     incident.store_as(SYSTEM, action="publish_incident", publication="at_once", published_on=str(TODAY))
     change(incident, **later)
-    assert len(tasks(officer, "publication_corrections")) == count
-    change(incident, **first)
-    assert tasks(officer, "publication_corrections") == []
+    assert owed() == audiences
 
 
 def test_a_summary_may_deny_the_my_number():

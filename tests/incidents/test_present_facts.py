@@ -126,7 +126,7 @@ def test_an_exemption_holds_for_the_count_that_it_was_decided_for():
 def test_a_notice_that_left_the_items_open_is_owed_again_once_they_are_known():
     notice = issued(reworded(complete(drafted(leak(data_items=""), NOTICE)), data_items="調査中"))
     assert not duties(notice.incident).notice.is_open
-    assert duties(changed(notice.incident, "300名分", data_items="氏名")).notice.groups.gap == "追加された項目（氏名）"
+    assert duties(changed(notice.incident, "300名分", data_items="氏名")).notice.groups.gap == "追加された項目"
 
 
 def test_a_draft_takes_the_new_facts_and_keeps_what_was_typed(office):

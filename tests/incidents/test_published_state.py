@@ -72,20 +72,19 @@ def test_a_new_count_waits_for_a_correction_which_the_old_text_cannot_pass(peopl
     assert public(client, incident) == before
     assert duties_of(Incident.objects.get(), TODAY).notice.groups.owed == 15
     desk = words(opened(office, incident))
-    assert all(
-        one in desk for one in ("公表内容の訂正", "通知した内容（件数・人数）が変わりました", "プレスリリースの訂正")
-    )
+    assert all(one in desk for one in ("公表内容の訂正", "プレスリリースの訂正"))
 
-    (task,) = tasks(officer, "publication_corrections")
-    assert all(one in office.get(task.step_url).text for one in ("公表中：120名分", "訂正後：135名分", "変更前の数"))
-    typed = boxes(office, task.step_url)
+    url = reverse("decide_publication", args=[incident.pk])
+    assert all(one in office.get(url).text for one in ("公表中：120名分", "訂正後：135名分", "変更前の数"))
+    typed = boxes(office, url)
     assert typed["reason"] == "再調査の結果"
     with nothing_written():
-        assert "変更前の数（120）" in office.post(task.step_url, typed).text
-    assert office.post(task.step_url, typed | {"public_summary": TEXT.replace("120", "135")}).status_code == 303
+        assert "変更前の数（120）" in office.post(url, typed).text
+    assert office.post(url, typed | {"public_summary": TEXT.replace("120", "135")}).status_code == 303
     values, events, *_ = public(client, incident)
     assert (values["figures"], values["content"][:5], events[0]) == ("135名分", "135名分", ("訂正", TODAY))
-    assert tasks(officer, "publication_corrections") == []
+    (task,) = tasks(officer, "incident_updates")
+    assert "公表内容の訂正" not in task.detail
 
 
 @pytest.mark.both_engines
@@ -98,9 +97,9 @@ def test_no_edit_changes_what_is_public_and_taking_it_back_ends_the_task(people,
     before = public(client, incident)
     back = {name: incident.department.name if name == "departments" else getattr(incident, name) for name in change}
     incident = edited(incident, "120名分", reason="調査", **change)
-    assert (public(client, incident), len(tasks(officer, "publication_corrections"))) == (before, 1)
+    assert (public(client, incident), len(tasks(officer, "incident_updates"))) == (before, 1)
     edited(incident, "120名分", reason="誤り", **back)
-    assert (public(client, incident), tasks(officer, "publication_corrections")) == (before, [])
+    assert (public(client, incident), tasks(officer, "incident_updates")) == (before, [])
 
 
 def test_new_words_for_the_next_letter_do_not_change_the_public_page(people, client):
@@ -108,7 +107,7 @@ def test_new_words_for_the_next_letter_do_not_change_the_public_page(people, cli
     before, url = public(client, incident), reverse("word_incident", args=[incident.pk])
     typed = {"public_summary": "通知を別の世帯に送付しました。", "telephone": "1234"}
     assert people[0].post(url, boxes(people[0], url) | typed).status_code == 303
-    assert (public(client, incident), len(tasks(person(Role.OFFICE), "publication_corrections"))) == (before, 1)
+    assert (public(client, incident), len(tasks(person(Role.OFFICE), "incident_updates"))) == (before, 1)
 
 
 def test_a_text_with_a_former_count_is_neither_published_nor_sent(people):
@@ -198,6 +197,6 @@ def test_an_upgrade_gives_the_task_to_what_was_found_within_a_year_and_changes_n
     before, officer = public(client, garbled), person(Role.OFFICE)
     after_migrate("default")
     assert [task.title for task in tasks(officer, "publications")] == ["昨年"]
-    assert (public(client, garbled), len(tasks(officer, "publication_corrections"))) == (before, 1)
+    assert (public(client, garbled), len(tasks(officer, "incident_updates"))) == (before, 1)
     with nothing_written():
         after_migrate("default")

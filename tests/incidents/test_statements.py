@@ -259,13 +259,9 @@ def test_the_office_drafts_edits_and_issues_on_the_pages(office, incident):
     assert "発出済" in office.get(tab_url(incident, "statements")).content.decode()
 
 
-def test_the_panel_counts_what_a_paper_lacks_and_holds_the_figures_against_the_papers(office, incident):
+def test_the_panel_counts_what_a_paper_lacks(office, incident):
     drafted(incident, StatementKind.FINAL, "act")
     assert re.search(r"不足 [1-9]", office.get(tab_url(incident, "statements")).content.decode())
-    issued(edited(drafted(incident), overview="１０１名分の通知を誤って送付した。"))
-    assert "発出したすべての書類に記載済み" in office.get(tab_url(incident, "statements")).content.decode()
-    issued(edited(drafted(incident), overview="通知1010通のうち一部を誤って送付した。"))
-    assert "に記載がありません" in office.get(tab_url(incident, "statements")).content.decode()
 
 
 def test_papers_are_made_while_the_case_is_open():

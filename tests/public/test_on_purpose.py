@@ -221,7 +221,7 @@ def test_a_renamed_kind_waits_for_the_correction_of_each_published_incident(w):
             w.office, action="edit_reference", reason="改称", name=to
         )
         end_transaction()
-        return len(tasks(w.office, "publication_corrections"))
+        return len(tasks(w.office, "incident_updates"))
 
     assert [rename("郵送の誤り"), rename(name), rename("送付の誤り")] == [1, 0, 1]
     assert pages() == before
@@ -229,7 +229,7 @@ def test_a_renamed_kind_waits_for_the_correction_of_each_published_incident(w):
     kept = {name: getattr(row, name) for name in ("publication", "publication_ground", "public_summary", "lock")}
     decide_publication(row, names_checked=True, reason="改称", on=timezone.localdate(), actor=w.office, **kept)
     assert "送付の誤り" in pages()[url]
-    assert tasks(w.office, "publication_corrections") == []
+    assert tasks(w.office, "incident_updates") == []
 
 
 def test_every_public_report_that_differs_is_a_task(w):

@@ -19,6 +19,7 @@ from incidents.cases.organs import added_from_other_organ, organ_of
 from incidents.cases.services.reporting import EDITABLE
 from incidents.models import ActorKind, Counted, Incident
 from incidents.models.incidents import HARMS
+from incidents.publication.forms.summaries import SummaryForm
 from incidents.publication.publishing import PUBLISHING
 from incidents.publication.services.publishing import is_published
 from organization import rules
@@ -97,7 +98,7 @@ class ReportIncidentForm(FirstContactForm, IncidentForm):
         }
 
 
-class EditIncidentForm(ItemsForm, IncidentForm):
+class EditIncidentForm(SummaryForm, ItemsForm, IncidentForm):
     """事故の編集; the office names all departments, and when it knew and reported."""
 
     opens_all = True
@@ -138,6 +139,7 @@ class EditIncidentForm(ItemsForm, IncidentForm):
         self.ask_counts(incident.quantities.filter(is_removed=False))
         self.order_fields(self.field_order)
         self.ask_item_change(incident, "data_items")
+        self.ask_about_summary(incident)
         ask(self.fields["departments"], required=False)
         self.fields["outsourcing"].offer(OutsourcingVersion.owned_by([incident.department_id]))
         ask_company(self, incident)
@@ -197,6 +199,7 @@ class EditIncidentForm(ItemsForm, IncidentForm):
             "reason": given.get("reason", ""),
             "names_checked": given.get("names_checked", False),
             "item_change": given.get(ANSWER, ""),
+            "summary_holds": self.summary_holds,
             "lock": given["lock"],
         }
 

@@ -26,7 +26,7 @@ from incidents.cases.sharing import Shared
 from incidents.duties.services.tellings import edit_tellings
 from incidents.duties.standing import duties_of
 from incidents.models import Counted, Incident, IncidentStatus, SpreadStatus
-from incidents.publication.corrections import differences, keep_published, outdated_words, present_facts
+from incidents.publication.corrections import differences, keep_published, present_facts, review_summary, summary_facts
 from incidents.publication.publishing import PUBLISHING, policy_on
 from incidents.publication.services.postings import take_down_outdated
 from incidents.publication.services.publishing import is_published, require_public_words
@@ -121,6 +121,7 @@ def edit_incident(
     names_checked: bool = False,
     fills_gaps: bool = False,
     item_change: str = "",
+    summary_holds: bool | None = None,
 ) -> Incident:
     """事故の編集: `values` of EDITABLE; `departments`: all 所管 in their order, `handled` (None of them: as they are).
 
@@ -128,13 +129,14 @@ def edit_incident(
     through for names. The public page stays as it is. Raises StaleEdit, PublishedWords, NamesStaff, LooksLikeName,
     ValidationError (days in the wrong order or to come). An edit that only `fills_gaps` needs no reason.
     `item_change` is an ItemChange; without it, changed items count as added.
+    `summary_holds` says whether the published summary is still true.
     """
     incident = locked(incident, actor, "edit_incident")
     incident.check_lock(lock)
     was_attack = incident.is_attack
     items_before = incident.data_items
     before = present_facts(incident) if incident.publication in PUBLISHING else {}
-    outdated_before = outdated_words(incident, incident.public_summary)
+    stated = summary_facts(incident)
     _set_values(incident, values)
     count_item_change(incident, items_before, item_change)
     _fill_in(incident)
@@ -151,17 +153,11 @@ def edit_incident(
         if not (reason.strip() or fills_gaps):
             raise PublishedWords(changed)
         keep_published(incident, before)
-    _review_public_summary(incident, before, outdated_before)
+    if before and is_published(incident):
+        review_summary(incident, before, stated, summary_holds)
     if incident.is_attack and not was_attack:
         alert_it(incident, on, [actor])
     return incident.save_as(actor, action="edit_incident", reason=reason)
-
-
-def _review_public_summary(incident: Incident, before: dict[str, str], outdated_before: str) -> None:
-    """A fact that is not public itself can make the published summary false, or true again."""
-    if before and is_published(incident) and outdated_words(incident, incident.public_summary) != outdated_before:
-        incident.published_facts = incident.published_facts or before
-        keep_published(incident, before)
 
 
 @transaction.atomic

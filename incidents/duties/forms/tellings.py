@@ -11,10 +11,12 @@ from incidents.cases.stamps import stamp
 from incidents.duties.services.tellings import TELLING_FIELDS
 from incidents.keeping import LETTER
 from incidents.models import Audience, Means, Reach, Telling
+from incidents.models.tellings import ReportKind
 from web.forms import CaseForm, text_box
 
 MOST_PERSONS = 999_999_999
 _UNCOUNTED = "uncounted"
+_OTHER_WORD = "other"
 
 
 class EditTellingForm(CaseForm):
@@ -26,6 +28,12 @@ class EditTellingForm(CaseForm):
         required=False,
         max_length=80,
         help_text="例：文教委員会、臨時校長会。本人の氏名は入力しないでください。",
+    )
+    commission = forms.ChoiceField(
+        label="個人情報保護委員会への報告",
+        choices=[("", "該当しない"), *ReportKind.choices, (_OTHER_WORD, "その他の報告・連絡")],
+        required=False,
+        help_text="相手が国の場合に選択します。",
     )
     told_on = day_box(
         "報告・通知日", required=True, help_text="判明している範囲で入力します。例：令和3年12月3日、令和3年12月"
@@ -54,11 +62,17 @@ class EditTellingForm(CaseForm):
     @classmethod
     def of(cls, row: Telling) -> dict[str, Any]:
         """What the boxes show."""
-        return {name: getattr(row, name) for name in (*TELLING_FIELDS, "reach")} | {"lock": stamp(row)}
+        commission = row.report_kind or (_OTHER_WORD if row.is_commission else "")
+        shown = {name: getattr(row, name) for name in (*TELLING_FIELDS, "reach")}
+        return shown | {"commission": commission, "lock": stamp(row)}
 
     def _values(self) -> dict[str, Any]:
-        """A released POST has no `reach`."""
-        return {name: self.cleaned_data[name] for name in (*TELLING_FIELDS, *({"reach"} & self.data.keys()))}
+        """A released POST has no `reach` and no `commission`."""
+        values = {name: self.cleaned_data[name] for name in (*TELLING_FIELDS, *({"reach"} & self.data.keys()))}
+        if "commission" in self.data:
+            chosen = self.cleaned_data["commission"]
+            values |= {"is_commission": bool(chosen), "report_kind": "" if chosen == _OTHER_WORD else chosen}
+        return values
 
     def arguments(self) -> dict[str, Any]:
         """The service's arguments."""

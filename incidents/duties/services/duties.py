@@ -8,6 +8,7 @@ from django.db import transaction
 
 from history.errors import DomainError, ReasonRequired
 from history.writing import Actor
+from incidents.audiences.services import record_exemption
 from incidents.cases.services.rows import locked
 from incidents.duties.asking import knowing
 from incidents.duties.groups import EXCUSED
@@ -67,7 +68,8 @@ def answer_duties(
         if row.pk and (row.reply, row.reason) == (reply, reason) and code not in asked_again:
             continue
         row.reply, row.reason, row.answered_on, row.suggested = reply, reason, on, suggested[code]
-        row.store_as(actor, action="answer_duties", judged_items=incident.data_items)
+        row.judged_items, row.judged_additions = incident.data_items, incident.item_additions
+        row.store_as(actor, action="answer_duties")
     return incident.save_as(actor, action="answer_duties")
 
 
@@ -167,7 +169,9 @@ def exempt_notice(
         raise ValidationError({"done_on": "実施した日は、事故の発生日から本日までの日にしてください。"})
     if row.text and (row.pk is None or due_on not in (None, row.due_on) or done_on not in (None, row.done_on)):
         row.store_as(actor, action="exempt_notice", due_on=due_on or row.due_on, done_on=done_on or row.done_on)
-    return incident.store_as(actor, action="exempt_notice", exemption_decided_on=on, exempt_persons=persons)
+    incident.store_as(actor, action="exempt_notice", exemption_decided_on=on, exempt_persons=persons)
+    record_exemption(incident, actor=actor)
+    return incident
 
 
 @transaction.atomic

@@ -12,6 +12,8 @@ from files.services import store
 from files.storage import digest_of
 from history.errors import ReasonRequired
 from history.writing import Actor
+from incidents.audiences.messages import COMMISSION
+from incidents.audiences.services import record_telling
 from incidents.cases.services.rows import locked, locked_row
 from incidents.cases.stamps import check_stamp
 from incidents.duties.standing import duties_of
@@ -20,6 +22,7 @@ from incidents.models import Audience, Incident, Means, Reach, Telling
 from organization import rules
 
 TELLING_FIELDS = ("audience", "name", "told_on", "by_whom", "means", "persons", "asked", "note")
+COMMISSION_FIELDS = ("is_commission", "report_kind")
 
 
 @transaction.atomic
@@ -49,7 +52,9 @@ def edit_tellings(
         _require_room(row, on)
     if letter is not None:
         row.letter = store(letter.name, letter.content, actor=actor, purpose=LETTER)
-    return row.save_as(actor, action="edit_tellings")
+    row.save_as(actor, action="edit_tellings")
+    record_telling(row, actor=actor, action="edit_tellings")
+    return row
 
 
 @transaction.atomic
@@ -60,6 +65,7 @@ def edit_telling(row: Telling, *, values: Mapping[str, Any], on: date, lock: int
     if values.get("reach") == Reach.UNDELIVERED != row.reach:
         raise ValidationError({"reach": "不達は、通知した行を残したまま、新しい行として追加してください。"})
     reach, persons = row.reach, row.persons or 0
+    reached = (row.audience, row.reach, row.persons)
     if any(values.get(name, getattr(row, name)) != getattr(row, name) for name in ("audience", "note")):
         row.public_text = ""
     for name, value in values.items():
@@ -68,7 +74,10 @@ def edit_telling(row: Telling, *, values: Mapping[str, Any], on: date, lock: int
     if "reach" in values and (row.reach != reach or (row.persons or 0) > persons):
         is_counted = reach in (Reach.OWED, Reach.RETURNED) or reach == Reach.UNDELIVERED == row.reach
         _require_room(row, on, persons if is_counted and row.reach != Reach.TOLD else 0)
-    return row.store_as(actor, action="edit_telling")
+    row.store_as(actor, action="edit_telling")
+    if reached != (row.audience, row.reach, row.persons):  # a reworded note tells nobody of later facts
+        record_telling(row, actor=actor, action="edit_telling")
+    return row
 
 
 @transaction.atomic
@@ -95,7 +104,17 @@ def _is_same(there: Telling, row: Telling, letter: Upload | None) -> bool:
     """Whether a telling that stands says the same, with the same letter."""
     digest = there.letter.digest if there.letter else None
     same_letter = digest == (digest_of(letter.content) if letter else None)
-    return same_letter and all(getattr(there, name) == getattr(row, name) for name in (*TELLING_FIELDS, "reach"))
+    names = (*TELLING_FIELDS, *COMMISSION_FIELDS, "reach")
+    return same_letter and all(getattr(there, name) == getattr(row, name) for name in names)
+
+
+def _check_commission(row: Telling) -> None:
+    """A 速報 or 確報 goes to the Commission, which is a body of the state and needs no typed name."""
+    row.is_commission = bool(row.is_commission or row.report_kind)
+    if row.is_commission and row.audience != Audience.STATE:
+        raise ValidationError({"audience": f"{COMMISSION}への報告は、相手を「国」にしてください。"})
+    if row.is_commission:
+        row.name = row.name or COMMISSION
 
 
 def _check(row: Telling, on: date) -> None:
@@ -104,6 +123,7 @@ def _check(row: Telling, on: date) -> None:
         raise ValidationError({"persons": "不達は、相手を「本人」にして、届かなかった人数を入力してください。"})
     if row.audience != Audience.PERSONS or not row.persons or row.means == Means.WEB:
         row.reach = ""  # a posting is a substitute measure at most
+    _check_commission(row)
     incident = row.incident
     told = row.told_on
     for label, day in (("発生日", incident.occurred_on), ("所管課が知った日", incident.department_knew_on)):

@@ -11,10 +11,10 @@ from django.db.models import QuerySet
 from common.wareki import PartialDate, format_date
 from history.errors import DomainError, ReasonRequired
 from history.writing import Actor
-from incidents.audiences.accounts import changes_for_press
+from incidents.audiences.accounts import owed_changes
 from incidents.audiences.messages import logs_of
 from incidents.models import Audience, Incident, Publication, Statement, StatementKind
-from incidents.publication.corrections import keep_published, present_facts, require_present_figures
+from incidents.publication.corrections import differences, keep_published, present_facts, require_present_figures
 from incidents.publication.postings import PAGE_CORRECTED
 from incidents.publication.publishing import (
     PUBLISHING,
@@ -159,7 +159,7 @@ def decide_publication(
         require_present_figures(incident, public_words(incident))
     if published_on is not None and is_published(incident):
         _set_day(incident, published_on, on)
-    if was_public and was_public != (present_facts(incident), incident.published_on):
+    if was_public and (differences(was_public[0], present_facts(incident)) or was_public[1] != incident.published_on):
         incident.corrected_on = on
         take_down_outdated(_outdated_papers(incident), reason=PAGE_CORRECTED, actor=actor)
     return incident.store_as(actor, action="decide_publication", reason=reason, published_facts=None)
@@ -172,9 +172,10 @@ def _outdated_papers(incident: Incident) -> QuerySet[Statement]:
     last = log.last_to(Audience.PRESS)
     if last is None or last.paper is None or not incident.published_facts:
         return papers
-    then = last.account.incident
-    is_ahead = then.published_facts == incident.published_facts and then.public_summary == incident.public_summary
-    if is_ahead and not changes_for_press(last.account, log.present_account(incident)):
+    # An earlier release stored no page with a paper, so there the named facts decide alone.
+    now = present_facts(incident)
+    is_ahead = last.record.facts.get("page", now) == now
+    if is_ahead and not owed_changes(last.account, log.present_account(incident), Audience.PRESS):
         return papers.exclude(pk=last.paper.pk)
     return papers
 

@@ -2,10 +2,11 @@
 
 from django.forms import BaseForm
 
+from incidents.audiences.accounts import POSTING
+from incidents.audiences.updates import changes_since
 from incidents.publication import postings
 from incidents.publication.forms.postings import NamesForm
 from incidents.publication.services import postings as services
-from incidents.statements.changes import changed_sections
 from incidents.statements.sheets import code_of
 from incidents.statements.views import StatementView
 from web.editing import ServiceFormView
@@ -29,7 +30,7 @@ class PostReleaseView(StatementView, ServiceFormView):
         return {
             "fragment": sheet_html(code_of(self.object), self.object),
             "names": postings.possible_names(self.object),
-            "changes": changed_sections(self.object),
+            "changes": changes_since(self.object, POSTING),
         }
 
 

@@ -87,13 +87,14 @@ class DecidePublicationView(IncidentFormView):
 
     def page_context(self, form: DecidePublicationForm) -> dict[str, Any]:
         kept = self.object.published_facts
-        changes = corrections.differences(kept, corrections.present_facts(self.object)) if kept else []
+        now = corrections.present_facts(self.object) if kept else {}
+        changes = corrections.differences(kept, now) if kept else []
         former = corrections.former_figure(self.object, publishing.public_words(self.object))
         return {
             "is_published": services.is_published(self.object),
             "changes": changes,
             "former_figure": former,
-            "outdated_words": corrections.outdated_words(self.object, self.object.public_summary),
+            "is_outdated": corrections.is_summary_outdated(self.object, now),
         }
 
     def get_form(self, form_class: Any = None) -> Any:

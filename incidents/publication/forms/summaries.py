@@ -1,0 +1,54 @@
+"""The question whether a published summary is still true, which no search of its words can answer."""
+
+from typing import Any
+
+from django import forms
+
+from incidents.models import Incident
+from incidents.publication.corrections import doubtful_facts, summary_facts
+from incidents.publication.services.publishing import is_published
+from incidents.publication.wording import public_words
+from web.forms import CaseForm
+
+ANSWER = "summary_holds"
+MARKER = "asks_summary_holds"  # a program that was written before the question existed does not send it
+_CHOICES = [("yes", "変更後も正しい"), ("no", "正しくなくなる（保存後に、公表内容を訂正する）")]
+
+
+class SummaryForm(CaseForm):
+    """After `ask_about_summary`, the question appears once a fact was changed that the summary may speak of."""
+
+    def ask_about_summary(self, incident: Incident) -> None:
+        if not is_published(incident):
+            return
+        self._stated = summary_facts(incident)
+        summary = (incident.published_facts or {}).get("content") or public_words(incident)
+        order = list(self.fields)
+        order.insert(order.index("recovery") + 1, ANSWER)
+        self.fields[MARKER] = forms.CharField(widget=forms.HiddenInput, required=False, initial="1")
+        self.fields[ANSWER] = forms.ChoiceField(
+            label="公表している概要",
+            choices=_CHOICES,
+            required=False,
+            widget=forms.HiddenInput,
+            help_text=f"「{summary}」",
+        )
+        self.order_fields(order)
+
+    @property
+    def summary_holds(self) -> bool | None:
+        return {"yes": True, "no": False}.get(self.cleaned_data.get(ANSWER, ""))
+
+    def clean(self) -> dict[str, Any]:
+        super().clean()
+        if ANSWER not in self.fields or MARKER not in self.data:
+            return self.cleaned_data
+        now = {**self._stated, "recovery": self.cleaned_data.get("recovery", self._stated["recovery"])}
+        if self.cleaned_data.get("has_my_number") == "no":
+            now["has_my_number"] = False
+        if doubtful_facts(self._stated, now):
+            self.fields[ANSWER].widget = forms.RadioSelect(choices=_CHOICES, attrs={"class": "boxes-v"})
+            self.needed = self.needed | {ANSWER}
+            if self.cleaned_data.get(ANSWER) == "":
+                self.add_error(ANSWER, "公表している概要が、この変更の後も正しいかどうかを選択してください。")
+        return self.cleaned_data

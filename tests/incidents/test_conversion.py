@@ -1,0 +1,100 @@
+"""The upgrade gives the rows of earlier releases their records once. It keeps each duty and raises no task."""
+
+import pytest
+from django.db import DEFAULT_DB_ALIAS
+
+from dispatches.services.approvals import Standing
+from history.writing import SYSTEM
+from incidents.duties.standing import duties_of
+from incidents.models import FactRecord, Incident, ReleasePosting, Statement, Telling
+from incidents.statements.paper_kind import STATEMENTS
+from incidents.upgrading import after_migrate
+from tests.dispatches import desk as approval
+from tests.incidents.factories import sent_by_earlier_release
+from tests.incidents.test_audiences import FACTS, FINAL, LETTER, RELEASE, change, owed
+from tests.incidents.test_desk import TODAY, _people, leak
+from tests.incidents.test_statements import complete, drafted
+from tests.wards import shared
+
+pytestmark = pytest.mark.django_db
+
+_rows, people = shared(_people)
+
+
+def as_released(row, **values):
+    """Write as an earlier release did, which kept no record and counted no change of the items."""
+    if row.pk:
+        row.refresh_from_db()
+    return row.store_as(SYSTEM, action="load_demo", **values)
+
+
+def upgraded():
+    after_migrate(DEFAULT_DB_ALIAS)
+    return duties_of(Incident.objects.get(), TODAY)
+
+
+@pytest.mark.parametrize(
+    ("items", "is_added", "follow_ups"),
+    [
+        ("氏名、住所、口座番号", True, ["追加された項目"]),
+        ("氏名、現住所", False, []),
+        ("氏名", False, ["除かれた項目"]),
+    ],
+)
+def test_a_change_of_the_items_owes_what_it_owed(people, items, is_added, follow_ups):
+    incident = leak("140名分", **FACTS)
+    sent_by_earlier_release(incident, FINAL, TODAY, "act")
+    as_released(Telling(incident=incident, audience="persons", told_on=str(TODAY), persons=140, reach="owed"))
+    for answer in incident.duty_answers.all():
+        as_released(answer, judged_additions=None)
+    as_released(incident, data_items=items)
+    duties = upgraded()
+    assert duties.notice.is_open is is_added
+    assert bool(duties.undecided) is is_added
+    assert [follow_up.words for follow_up in duties.follow_ups] == follow_ups
+    written = FactRecord.history.count()
+    assert upgraded() == duties
+    assert FactRecord.history.count() == written == 2
+
+
+def test_only_the_tasks_of_the_narrower_rule_remain(people):
+    incident = leak("140名分", recovery="part", **FACTS)
+    sent_by_earlier_release(incident, LETTER, TODAY)
+    release = sent_by_earlier_release(incident, RELEASE, TODAY)
+    as_released(ReleasePosting(statement=release, posted_on=TODAY))
+    as_released(incident, recovery="all")
+    upgraded()
+    assert owed() == []
+    change(incident, cause="盗難")
+    assert owed() == ["persons", "press"]
+
+
+def test_an_exemption_keeps_the_count_that_it_was_decided_for(people):
+    incident = leak("140名分")
+    decision = {"notice_exemption": "difficult", "substitute_measure": "公表", "exemption_decided_on": TODAY}
+    incident.store_as(SYSTEM, action="exempt_notice", **decision)
+    change(incident, "150名分")
+    groups = upgraded().notice.groups
+    assert (groups.excused, groups.owed) == (140, 10)
+
+
+def test_a_line_gets_the_report_that_its_note_named(people):
+    line = Telling(incident=leak(), audience="state", told_on=str(TODAY), means="form", note="漏えい等報告（確報）")
+    as_released(line)
+    upgraded()
+    line.refresh_from_db()
+    assert (line.is_commission, line.report_kind) == (True, "final")
+
+
+@pytest.mark.parametrize("has_changed", [False, True])
+def test_an_approval_survives_other_default_wording_but_no_other_fact(people, has_changed):
+    approval.choose()
+    incident = leak("140名分", **FACTS)
+    letter = complete(drafted(incident, LETTER, day=TODAY))
+    approval.approved(letter, approval.office())
+    as_released(letter, wording_edition=0)
+    as_released(letter.sections.get(key="cause"), drafted="以前の版の文案")
+    if has_changed:
+        as_released(incident, cause="盗難")
+    upgraded()
+    assert Standing.of(STATEMENTS, Statement.objects.get()).is_void is has_changed

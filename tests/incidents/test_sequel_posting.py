@@ -1,0 +1,84 @@
+"""Row I6: a posted release is brought up to date by a 続報, and nobody else is owed the progress."""
+
+import pytest
+from django.test import Client
+
+from dispatches.services.afterwards import record_sending
+from history.writing import SYSTEM
+from incidents.models import Incident, ReleasePosting, Statement
+from incidents.publication.services.postings import post_release, take_down_release
+from tests.dispatches.desk import dispatch_of
+from tests.ending import end_transaction
+from tests.incidents.desk_user import DeskUser, officer_with_policy
+from tests.incidents.factories import sent
+from tests.incidents.pages import boxes
+from tests.incidents.test_audiences import FACTS, FINAL, LETTER, RELEASE, change, owed
+from tests.incidents.test_desk import TODAY, leak
+from tests.incidents.test_statements import complete, drafted, issued, page, texts
+from tests.public.test_incidents import address
+from tests.wards import shared
+
+pytestmark = pytest.mark.django_db
+
+BY = {"on": TODAY, "actor": SYSTEM}
+RECOVERED = "22通を全て回収しました。17通は未開封でした。"
+
+
+def _recovered_after_posting():
+    officer = officer_with_policy()
+    incident = leak("22名分", "rule43_1", has_special_care=True, recovery="part", **FACTS)
+    incident.store_as(SYSTEM, action="publish_incident", publication="at_once", published_on=str(TODAY))
+    sent(incident, FINAL, TODAY, "act")
+    sent(incident, LETTER, TODAY)
+    post_release(issued(complete(drafted(incident, RELEASE, day=TODAY)), TODAY), **BY)
+    change(incident, "22名分", recovery="all", recovery_note=RECOVERED)
+    return officer
+
+
+_rows, officer = shared(_recovered_after_posting)
+
+
+def issue_sequel(officer, typed, status=303):
+    client = DeskUser(officer).client
+    sequel = complete(drafted(Incident.objects.get(), RELEASE, day=TODAY))
+    url = page("issue_statement", sequel)
+    shown = boxes(client, url)
+    assert not shown.get("posts")
+    response = client.post(url, shown | {"sending": "now", "means": "web"} | typed)
+    assert response.status_code == status
+    return sequel, response
+
+
+def public_page():
+    end_transaction()
+    return Client().get(address(Incident.objects.get())).text
+
+
+def test_only_the_public_page_is_owed_the_recovery_and_the_sequel_goes_on_it(officer):
+    first = Statement.objects.get(kind=RELEASE)
+    printed = texts(first)
+    assert owed() == ["posting"]
+    assert DeskUser(officer).visit(first.incident).present_step == "公表ページのプレスリリースの更新"
+    _, refused = issue_sequel(officer, {"posts-asked": "1"}, 422)
+    assert list(refused.context["form"].errors) == ["posts"]
+    issue_sequel(officer, {"posts": "True"})
+    assert public_page().index(RECOVERED) < public_page().index("一部を回収")
+    assert owed() == []
+    assert texts(first) == printed
+
+
+@pytest.mark.parametrize("answer", [{"posts": "False", "posts-asked": "1"}, {}], ids=["declined", "released"])
+def test_a_sequel_that_is_not_posted_leaves_the_task_until_the_page_is_true(officer, answer):
+    sequel, _ = issue_sequel(officer, answer)
+    assert RECOVERED not in public_page()
+    assert owed() == ["posting"]
+    assert "続報を公表ページに掲載" in DeskUser(officer).visit(sequel.incident).text
+    take_down_release(ReleasePosting.objects.get().statement, reason="古いため", actor=SYSTEM)
+    assert owed() == []
+
+
+def test_a_sequel_that_is_announced_later_is_posted_then(officer):
+    sequel, _ = issue_sequel(officer, {"posts": "True", "sending": "later"})
+    assert RECOVERED not in public_page()
+    record_sending(dispatch_of(sequel), sent_on=TODAY, way="web", **BY)
+    assert RECOVERED in public_page()

@@ -310,10 +310,11 @@ class Progress:
             elif update.is_cancellation:
                 url = f"{self._url('edit_tellings')}?audience={update.audience}"
                 step = Step(update.title, note=update.note, button=Button("連絡を記録", url))
+            elif update.to_post:
+                url = reverse("post_release", args=[update.to_post.incident_id, update.to_post.pk])
+                step = Step(update.title, note=update.note, button=Button("続報を公表ページに掲載", url))
             elif self._is_closed:
                 step = Step(update.title, note=update.note, button=self._button("対応中に戻す", "reopen_incident"))
-            elif update.law and not (update.last and update.last.paper):  # a first report may have to be voluntary
-                step = Step(update.title, note=update.note, button=self._button("相違を確認", "waive_update"))
             else:
                 step = self._to_send(update.title, update.note, StatementKind(update.kind), update.law)
             rewording = [] if update.law or update.waiver else self._links("対外的な概要を改める", "word_incident")

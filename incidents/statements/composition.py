@@ -59,7 +59,9 @@ _ADVICE = {
 }
 # What a press release says of the facts that it must tell and that the case still lacks.
 PENDING = {
-    **dict.fromkeys(("persons", "data_items", "cause"), f"{UNKNOWN_YET}です。"),
+    "persons": UNKNOWN_YET,
+    "data_items": UNKNOWN_YET,
+    "cause": "原因は、調査中です。",
     "after": "再発防止策は、検討中です。",
 }
 _UNPUBLISHED = {
@@ -225,10 +227,12 @@ def _rows(entries: list[Entry], spec: Spec, wording: Wording) -> str:
 def _response(facts: Facts, spec: Spec, wording: Wording) -> str:
     """What the ward did, and whom it told."""
     lines = facts.strands[Strand.RESPONSE]
+    typed = [(line.day, line.text) for line in lines]
     told: list[Entry] = []
     for telling in facts.tellings:
         line = Entry(telling.told_on, "", _telling_line(telling, facts))
-        if telling.persons or line not in told:  # reports under two laws on one day read the same
+        # The very same line is printed once, as for reports under two laws on one day. Each batch of persons counts.
+        if telling.persons or not (line in told or (line.day, line.text) in typed):
             told.append(line)
     repeats_day = facts.has_particulars and spec["style"] != "timeline"
     rows = printed_rows.by_column(printed_rows.in_order([*lines, *told]), facts.last_day, repeats_day=repeats_day)

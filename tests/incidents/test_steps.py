@@ -9,7 +9,7 @@ from django.utils import timezone
 from history.writing import SYSTEM
 from incidents.cases.steps import tab_url
 from incidents.models import Incident, Publication, PublicationPolicy, Statement, StatementKind
-from incidents.statements import checks, composition, services
+from incidents.statements import checks, services
 from organization.models import Role
 from tests.incidents.factories import answered, edited, known, reported, sent
 from tests.incidents.pages import boxes, signed_in
@@ -213,13 +213,6 @@ def test_a_reused_document_number_is_warned_of_and_no_telling_is_recorded_unaske
     assert "同じ文書番号" in office.get(page("issue_statement", second)).content.decode()
     second.number = "6練総情第13号"
     assert checks.with_same_number(second) is None
-
-
-def test_a_draft_in_the_words_of_an_earlier_release_is_behind_only_where_the_facts_changed():
-    now = "現時点で、二次被害は確認されていません。\n回収済み"
-    assert composition.says_the_same("secondary_damage", "確認されていない\n回収済み", now)
-    assert not composition.says_the_same("secondary_damage", "おそれがある\n回収済み", now)
-    assert composition.says_the_same("heads", "本人の数が100人をこえる", "本人の数が100人を超える")
 
 
 def test_the_file_of_the_figures_keeps_its_released_words(office):

@@ -24,6 +24,7 @@ from incidents.publication.wording import FOR_OUTSIDE
 from incidents.statements import completeness
 from incidents.statements.checks import drafted_now, known_day, require_known, sections_to_edit, wording_of
 from incidents.statements.composition import PENDING
+from incidents.statements.contacts import printed_contact
 from incidents.statements.facts import facts_of
 from incidents.statements.form_items import UNKNOWN_YET
 from incidents.statements.joint_releases import incidents_of
@@ -205,7 +206,9 @@ def rewrite_statement(
 def _corrects_contact(row: Statement, before: Mapping[str, StatementSection]) -> bool:
     """Return whether the paper is a correction that had the case's own 問合せ先, which was then wrong too."""
     is_correction = "replaces" in before and row.kind in FOR_OUTSIDE
-    return is_correction and before["contact"].text == row.incident.contact and not incidents_of(row)[1:]
+    if not is_correction or incidents_of(row)[1:]:
+        return False
+    return before["contact"].text == printed_contact(row.incident, row.paper_day)
 
 
 def store_facts(

@@ -231,7 +231,8 @@ class CompleteStatementForm(ItemsForm, CountForm, OpenItemsForm):
         facts = unknown_facts(statement)
         for section in self._still_to_ask(sections):
             key, is_fact = section.key, section.key in facts
-            is_open = section.text in PENDING.values() or (key in EVENTS and is_fact and not section.text)
+            is_pending = section.text in (UNKNOWN_YET, *PENDING.values())
+            is_open = is_pending or (key in EVENTS and is_fact and not section.text)
             is_asked = f"text_{key}" in self.needed or is_open or section.follow_up_on
             if is_asked and key == "persons" and is_fact and "text_persons" not in self.data:
                 self._ask_persons()
@@ -400,7 +401,7 @@ class CompleteStatementForm(ItemsForm, CountForm, OpenItemsForm):
         """The service's arguments; what was not sent at all stays as it is."""
         apart = {*self.count_names, "quantities", "handled", MARKER}
         given = {name: value for name, value in self.cleaned_data.items() if name in self.data and name not in apart}
-        if set(self.count_names) & set(self.changed_data) and "persons" in self.data:
+        if self.has_new_counts:
             given["counts"] = Counts(self.cleaned_data["quantities"], self.cleaned_data["handled"])
         texts = {name.removeprefix("text_"): clean(given.pop(name)) for name in list(given) if name.startswith("text_")}
         for key, lines in self.templates.items():

@@ -167,6 +167,17 @@ def test_a_draft_asks_for_the_missing_count_as_a_number(officer):
     assert (words(incident), texts(paper)["persons"]) == (WHOLE_LIST, WHOLE_LIST)
 
 
+def test_the_duty_questions_take_the_missing_count_in_place_of_an_answer(officer):
+    incident = known(figures="", **CLEAR)
+    desk = DeskUser(officer).visit(incident)
+    assert "回答してください" in desk.click("この判定で確定", status=422, persons="90", persons_certainty="about").text
+    denied = exactly("150") | {"reply_rule43-4": "no"}
+    assert "人数または回答を改めて" in desk.click("この判定で確定", status=422, **denied).text
+    assert words(incident) == ""
+    desk.visit(incident).click("この判定で確定", **exactly("150"))
+    assert (words(incident), [head.code for head in duties_of(incident, TODAY).found]) == ("150名分", ["rule43-4"])
+
+
 def test_closing_asks_for_the_missing_count_alone(officer):
     desk = DeskUser(officer)
     incident = answered(known(figures="", cause="確認不足", noticed_on="R6.5.10", **CLEAR), TODAY)

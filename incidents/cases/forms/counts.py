@@ -111,6 +111,13 @@ class CountForm(CaseForm):
     def has_count_rows(self) -> bool:
         return any(row["is_used"] for row in self.count_rows)
 
+    @property
+    def has_new_counts(self) -> bool:
+        """Tell whether a page was sent with other figures than the stored ones."""
+        if "persons" not in self.data:
+            return False
+        return any(self.fields[name].has_changed(self[name].initial, self[name].data) for name in self.count_names)
+
     def clean(self) -> dict[str, Any]:
         super().clean()
         if self.count_names and not self.errors.keys() & set(self.count_names):
@@ -137,7 +144,7 @@ class CountForm(CaseForm):
         """Return the affected and the handled figures. Rows that nobody touched stay exactly as they are stored."""
         if "persons" not in self.data:
             return [], []
-        if not set(self.changed_data) & set(self.count_names):
+        if not self.has_new_counts:
             affected = [figures.of(row) for row in self._stored(Counted.AFFECTED)]
             return affected, [figures.of(row) for row in self._stored(Counted.HANDLED)]
         whole = self._whole()
@@ -221,7 +228,7 @@ def _person_fields() -> dict[str, forms.Field]:
         choices=Certainty.choices,
         required=False,
         widget=forms.RadioSelect,
-        help_text="そのうちの一部で、誰かを特定できない場合は「最大」です。",
+        help_text="入力した人数の一部だけが対象の場合は、「最大」を選択します。",
     )
     return {"persons": persons, "persons_certainty": certainty}
 
@@ -233,7 +240,7 @@ def _row_fields(number: int) -> dict[str, forms.Field]:
         "what": forms.CharField(label=f"{row}名称", max_length=figures.LONGEST_WHAT, required=False),
         "value": CountField(f"{row}数"),
         "unit": forms.CharField(label=f"{row}単位", max_length=20, required=False),
-        "certainty": forms.ChoiceField(label=f"{row}約・最大等", choices=_QUALIFIERS, required=False),
+        "certainty": forms.ChoiceField(label=f"{row}確度", choices=_QUALIFIERS, required=False),
     }
     return {f"count_{number}_{column}": field for column, field in fields.items()}
 

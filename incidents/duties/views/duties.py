@@ -7,6 +7,7 @@ from django.utils import timezone
 
 from common.views import as_of
 from common.wareki import format_date
+from incidents.cases.services.counts import count_and_settle_duties
 from incidents.cases.views.answering import IncidentFormView
 from incidents.duties.forms.duties import AnswerDutiesForm, ExemptNoticeForm, SettleSeverityForm
 from incidents.duties.forms.questions import DutyQuestionsForm
@@ -48,7 +49,8 @@ class AnswerDutiesView(IncidentFormView):
 
     def perform(self, form: AnswerDutiesForm | DutyQuestionsForm) -> Incident:
         if isinstance(form, DutyQuestionsForm):
-            return services.settle_duties(self.object, on=self.today, actor=self.user, **form.arguments())
+            settle = count_and_settle_duties if form.has_new_counts else services.settle_duties
+            return settle(self.object, on=self.today, actor=self.user, **form.arguments())
         return services.answer_duties(self.object, on=self.today, actor=self.user, **form.arguments())
 
     def get_success_message(self, result: Incident) -> str:

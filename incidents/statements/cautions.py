@@ -83,8 +83,8 @@ def _out_of_style(section: StatementSection) -> list[str]:
 def _about_contact(statement: Statement, sections: Sequence[StatementSection]) -> Iterator[str]:
     contact = "".join(section.text for section in sections if section.key == "contact")
     is_edited = any(section.key == "contact" and section.text != section.drafted for section in sections)
-    own_contact = printed_contact(statement.incident, statement.paper_day)
-    if is_edited and statement.kind in FOR_OUTSIDE and own_contact not in ("", contact):
+    is_own = is_edited and statement.kind in FOR_OUTSIDE
+    if is_own and printed_contact(statement.incident, statement.paper_day) not in ("", contact):
         yield "問合せ先の変更は、この書類だけのものです。他の書類にも使う場合は、「対外的な件名と概要」で変更します。"
     if statement.kind in LEAK_REPORTS:
         for name in leavers_in(contact):

@@ -212,7 +212,7 @@ EDITED_PAPER = Variant(
     fields={
         "paper": Fields(
             shown="paper_day title issuer number seal receipt_number",
-            left_out={INTERNAL: "issued_on file drop_reason"},
+            left_out={INTERNAL: "issued_on file drop_reason wording_edition"},
             steers={"it decides what is drafted": "incident kind law is_voluntary has_particulars status coverage"},
         ),
         "section": Fields(

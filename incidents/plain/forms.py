@@ -24,13 +24,15 @@ class SettleIncidentForm(CloseIncidentForm):
         self.closing_names = list(self.fields)
         for name in self.fields.keys() & {"measures", "reason"}:
             self.fields[name].widget.attrs["rows"] = 2
+        if "due_on" in self.fields:
+            self.fields["due_on"].help_text = ""
         self.fields["lock"] = forms.IntegerField(widget=forms.HiddenInput)
         self.fields["publication"] = forms.CharField(widget=forms.HiddenInput, required=False)
         self.fields["public_summary"] = text_box(
             "公表する内容",
             3,
             validators=[long_text],
-            help_text="何を、どのように、どのような相手に渡したかを、です・ます体で入力します。氏名は入力しません。",
+            help_text="何があったかを、です・ます体で入力します。氏名は入力しません。",
         )
         worded = copy(incident)
         worded.public_summary = self["public_summary"].value() or ""

@@ -140,7 +140,7 @@ def _text(facts: Facts, law: str, spec: Spec, wording: Wording) -> str:
     key, own = spec["key"], spec.get("text", "")
     if "{law}" in own:  # a notice that no law asks for cites none
         own = own.replace("{law}", facts.details[LAW]) if facts.details.get(LAW) else ""
-    own = own.replace("{harm}", particulars.harm_predicate(facts.incident) or "の取扱いに係る事故がありました")
+    own = own.replace("{harm}", particulars.harm_to_reader(facts))
     if key == "advice" and not particulars.warns_of_fraud(facts.incident):
         own = ""
     if facts.is_one_person:
@@ -194,7 +194,7 @@ def _state(facts: Facts, spec: Spec, wording: Wording) -> str:
     is_in_lead = any("{harm}" in section.get("text", "") for section in wording["sections"])
     lines = []
     if harm and facts.has_particulars and not (facts.law or is_in_lead):
-        lines.append(f"対象の個人情報{harm}。")
+        lines.append(f"この事故により、個人情報{harm}。")
     lines += particulars.sentences(facts) if facts.has_particulars else ()
     lines += [_RECOVERY.get(incident.recovery, ""), incident.recovery_note]
     if "secondary_damage" not in _keys(wording):

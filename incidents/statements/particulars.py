@@ -7,6 +7,7 @@ from incidents import occurrence
 from incidents.models import Channel, Incident, Recipient
 from incidents.models.choices import Harm, PaymentMeans
 from incidents.models.incidents import HARMS
+from incidents.models.quantities import total_persons
 from incidents.publication.wording import OPEN_ADDRESSES, receivers_of
 from incidents.statements.facts import Facts
 
@@ -52,6 +53,14 @@ def harm_predicate(incident: Incident) -> str:
     if feared:
         return f"が{feared}したおそれがあります"
     return f"が{certain}しました" if certain else ""
+
+
+def harm_to_reader(facts: Facts) -> str:
+    """Return it for a letter. While the count is only an upper bound, nobody knows whether its reader is affected."""
+    total = total_persons(facts.counts)
+    if total and total.is_upper_bound:
+        return "が事故の対象に含まれているおそれがあります"
+    return harm_predicate(facts.incident) or "の取扱いに係る事故がありました"
 
 
 def payment_advice(incident: Incident) -> str:

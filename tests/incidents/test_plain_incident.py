@@ -69,6 +69,14 @@ def test_one_press_accepts_judges_and_closes_with_the_words_that_were_shown():
     assert [words for words in present_facts(incident).values() if words not in shown] == ["区直営"]
 
 
+def test_the_home_and_the_desk_lead_there():
+    incident = plain()
+    office = DeskUser(officer_with_policy())
+    url = reverse("settle_incident", args=[incident.pk])
+    for page in (reverse("home"), incident.get_absolute_url()):
+        assert f'href="{url}' in office.client.get(page).text
+
+
 def test_a_refusal_keeps_what_was_typed_and_saves_no_step():
     office = at_page(reported(figures="1名分", **PLAIN | {"channel": ""}))
     typed = {"public_summary": "山田さんに郵送しました。", "reason": "手順に不備がないため"}

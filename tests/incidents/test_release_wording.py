@@ -43,11 +43,19 @@ def test_it_opens_with_what_happened_and_the_apology(people):
     summary, days = release["overview"].splitlines()
     assert summary == WORDED["public_summary"]
     assert days == f"発生したのは{incident.occurred_words}で、{incident.first_known_on.told()}に判明しました。"
-    assert release["state"] == "対象の個人情報が漏えいしたおそれがあります。\n対象の個人情報は、全て回収済みです。"
+    assert (
+        release["state"]
+        == "この事故により、個人情報が漏えいしたおそれがあります。\n対象の個人情報は、全て回収済みです。"
+    )
     assert "course" not in release
     letter = printed(incident, LETTER)
     assert letter["lead"].startswith("このたび、つぎのとおり、皆様の個人情報が漏えいしたおそれがあります。ご迷惑")
     assert all(line.endswith(("す。", "た。")) for line in letter["overview"].splitlines())
+
+
+def test_a_letter_claims_no_leak_of_its_reader_while_the_count_is_an_upper_bound(people):
+    letter = printed(leak("最大約1,450名分", leakage="yes", **WORDED), LETTER)
+    assert "皆様の個人情報が事故の対象に含まれているおそれがあります。" in letter["lead"]
 
 
 def test_a_telling_has_no_internal_word_and_no_act_that_nobody_entered(people):

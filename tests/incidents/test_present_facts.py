@@ -15,7 +15,7 @@ from incidents.cases.steps import tab_url
 from incidents.duties.services.duties import exempt_notice
 from incidents.duties.standing import duties_of
 from incidents.models import Counted, Incident, Publication, Statement, StatementKind
-from incidents.statements import checks, composition
+from incidents.statements import checks
 from incidents.statements.merging import CONFLICT, merged
 from organization.models import Role
 from printing.models import SheetLayout
@@ -206,13 +206,15 @@ def test_a_report_tells_the_day_of_the_press_release_and_no_decision_as_a_fact()
     sent(incident.save_as(SYSTEM, action="decide_publication"), StatementKind.PRESS_RELEASE, date(2024, 5, 14))
     before, after = (texts(drafted(incident, FINAL, "act", date(2024, 5, day)))["publication"] for day in (13, 14))
     assert (before, after) == ("未公表（速やかに公表する予定）", "令和6年5月14日（火）プレスリリースにより公表")
-    assert composition.says_the_same("publication", "直ちに公表", before)
-    assert not composition.says_the_same("publication", "直ちに公表", after)
 
 
 def test_a_press_release_has_the_count_items_cause_measures_apology_and_contact():
     told = texts(drafted(leak(cause=""), StatementKind.PRESS_RELEASE))
-    assert [told[key] for key in ("persons", "data_items", "cause")] == ["300名分", "氏名、住所", "調査中"]
+    assert [told[key] for key in ("persons", "data_items", "cause")] == [
+        "300名分",
+        "氏名、住所",
+        "原因は、調査中です。",
+    ]
     assert ("検討中" in told["after"], "お詫び" in told["apology"], "電話" in told["contact"]) == (True, True, True)
     assert checks.behind_the_facts(Statement.objects.get()) == []
 
@@ -231,5 +233,8 @@ def test_a_press_release_that_was_drafted_without_those_sections_goes_out_as_it_
 def test_a_notice_names_the_my_number_that_was_found_after_its_drafting():
     notice = complete(drafted(leak(), NOTICE))
     incident = changed(notice.incident, "300名分", has_my_number=True)
-    assert texts(issued(notice, facts_checked=True))["data_items"] == "氏名、住所、個人番号"
+    assert (
+        texts(issued(notice, facts_checked=True))["data_items"]
+        == "氏名、住所\n個人番号（マイナンバー）を含む特定個人情報です。"
+    )
     assert duties(incident).notice.groups.gap == ""

@@ -5,12 +5,16 @@ from django.urls import reverse
 from django.utils import timezone
 
 from history.writing import SYSTEM
+from incidents.desk.paper_form import completed
+from incidents.duties.services.duties import exempt_notice
 from incidents.duties.standing import duties_of
 from incidents.importing.resources import IncidentResource
 from incidents.models import DutyReply, Incident, Quantity, StatementKind, YearlyTable
 from incidents.models.quantities import count_words
 from incidents.publication import sheets
 from incidents.publication.corrections import present_facts
+from incidents.publication.services.publishing import decide_publication, publish_incident
+from incidents.statements.forms import CompleteStatementForm
 from organization.models import Role
 from reports import incident_table
 from tests.incidents.desk_user import DeskUser, officer_with_policy
@@ -137,7 +141,7 @@ def test_two_groups_of_persons_are_one_total_everywhere(officer, typed):
     assert incident_table.data_of(line)["quantities"] == [{"value": 668, "unit": "名分", "certainty": "確定"}]
 
 
-def test_an_upper_bound_is_reportable_and_gives_way_to_the_persons_who_are_found(officer):
+def test_an_upper_bound_is_reportable_and_gives_way_to_the_persons_who_are_found(officer, client):
     desk = DeskUser(officer)
     report(desk.client, persons="1450", persons_certainty="up_to", leakage="feared")
     incident = Incident.objects.get()
@@ -147,13 +151,26 @@ def test_an_upper_bound_is_reportable_and_gives_way_to_the_persons_who_are_found
         paper = printed(incident, kind, law)
         assert paper.count("1,450") == paper.count("最大約1,450") > 0, kind
     assert "おそれ" in printed(incident, StatementKind.PROMPT, "act")
-    assert present_facts(incident)["figures"] == "最大約1,450名分"
     assert "1,450人" not in str(duties_of(incident, TODAY).notice.groups)
+    now = {"on": TODAY, "actor": SYSTEM}
+    incident.refresh_from_db()
+    incident = exempt_notice(incident, exemption="difficult", measure="ホームページで公表", lock=incident.lock, **now)
+    assert not duties_of(incident, TODAY).notice.is_open
+    public = {"publication": "at_once", "publication_ground": "本人を特定できないため", "names_checked": True}
+    public["public_summary"] = "宛名ラベルを重ねて貼った荷物を送付したおそれがあります。"
+    incident = decide_publication(incident, reason="", lock=incident.lock, **public, **now)
+    publish_incident(incident, published_on=TODAY, lock=incident.lock, **now)
+    public_page = reverse("public_entry", args=["incidents", incident.token])
+    assert "最大約1,450名分" in client.get(public_page).text
 
     desk.page = desk.open(reverse("edit_incident", args=[incident.pk]))
-    desk.click("保存", persons="212", persons_certainty="exact")
+    desk.click("保存", reason="ラベルの回収で判明したため", **exactly("212"))
     incident.refresh_from_db()
-    assert (present_facts(incident)["figures"], duties_of(incident, TODAY).notice.groups.owed) == ("212名分", 212)
+    assert duties_of(incident, TODAY).notice.groups.owed == 212
+    assert "212名分" in printed(incident, StatementKind.FINAL, "act")
+    decide_publication(incident, reason="人数が確定したため", lock=incident.lock, **public, **now)
+    corrected = client.get(public_page).text
+    assert ("212名分" in corrected, "1,450" in corrected) == (True, False)
 
 
 def test_a_draft_asks_for_the_missing_count_as_a_number(officer):
@@ -165,6 +182,17 @@ def test_a_draft_asks_for_the_missing_count_as_a_number(officer):
     assert "text_persons" not in shown
     assert desk.client.post(url, shown | GROUPS).status_code == 303
     assert (words(incident), texts(paper)["persons"]) == (WHOLE_LIST, WHOLE_LIST)
+
+
+def test_the_desks_preview_of_a_paper_has_the_count_that_is_being_entered(officer):
+    incident = answered(known(figures="", **CLEAR), TODAY, rule43_4="yes")
+    paper = drafted(incident, StatementKind.FINAL, "act", TODAY)
+    form = CompleteStatementForm(
+        exactly("150") | {"paper_day": str(TODAY), "lock": paper.lock}, statement=paper, actor=officer
+    )
+    assert form.is_valid()
+    _row, sections = completed(paper, form.arguments())
+    assert [one.text for one in sections if one.key == "persons"] == ["150名分"]
 
 
 def test_the_duty_questions_take_the_missing_count_in_place_of_an_answer(officer):

@@ -28,7 +28,11 @@ class ItemsForm(CaseForm):
         order.insert(order.index(items_field) + 1, ANSWER)
         self.fields[MARKER] = forms.CharField(widget=forms.HiddenInput, required=False, initial="1")
         self.fields[ANSWER] = forms.ChoiceField(
-            label="項目の変更の内容", choices=ItemChange.choices, required=False, widget=forms.HiddenInput
+            label="項目の変更の内容",
+            choices=ItemChange.choices,
+            required=False,
+            widget=forms.HiddenInput,
+            help_text="追加した場合は、報告義務を改めて判定します。報告・通知済みの相手には、追加を伝える必要があります。",
         )
         self.order_fields(order)
 
@@ -43,7 +47,6 @@ class ItemsForm(CaseForm):
             return self.cleaned_data
         question = self.fields[ANSWER]
         question.widget = forms.RadioSelect(choices=ItemChange.choices, attrs={"class": "boxes-v"})
-        question.help_text = "追加した場合は、報告義務を改めて判定します。報告・通知済みの相手には、追加を伝えます。"
         self.needed = self.needed | {ANSWER}
         if self.cleaned_data.get(ANSWER) == "":
             self.add_error(ANSWER, "個人情報の項目が変わっています。項目を追加したかどうかを選択してください。")

@@ -90,7 +90,7 @@ SECOND_NAMES = {
 OTHERS_WORDS = {
     "exchange/importing/synonyms.py": "事案",
     "incidents/importing/resources.py": "事案",
-    "incidents/statements/composition.py": "事案",
+    "incidents/statements/joint_sections.py": "事案",
     "fixtures/layouts/letters.json": "事案",
     "public/topics.py": "事案 事務処理ミス",  # as a resident may type them
 }

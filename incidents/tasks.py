@@ -165,7 +165,7 @@ class IncidentsToAccept(Incidents):
 
     def tasks(self, items: list[Incident]) -> list[Task]:
         duties = _duties(self, items)
-        return [replace(self.task(case), **_acceptance(case, duties[case])) for case in items]
+        return [self.line(case, detail=self.task(case).detail, **_acceptance(case, duties[case])) for case in items]
 
 
 @register

@@ -150,7 +150,8 @@ def compare(then: Account, now: Account, audience: str) -> list[Change]:
     changes = []
     for name, label in LABELS[audience].items():
         if audience == PUBLIC:
-            before, after = then.facts[name], now.facts[name]
+            before = then.facts[name]
+            after = now.facts[name]
             if letters(before) != letters(after):
                 changes.append(Change(label, before, after, is_owed=bool(before)))
         elif _differs(name, then, now):
@@ -164,7 +165,8 @@ def owed_changes(then: Account, now: Account, audience: str) -> list[Change]:
 
 
 def _differs(name: str, then: Account, now: Account) -> bool:
-    before, after = then.words(name), now.words(name)
+    before = then.words(name)
+    after = now.words(name)
     if letters(before) == letters(after):
         return False
     if name in _RISKS:
@@ -187,7 +189,8 @@ def _was_printed(name: str, then: Account, audience: str) -> bool:
 
 def _is_untrue(name: str, then: Account, now: Account, audience: str) -> bool:
     """Progress leaves a dated paper true. A posted release is read as the present state, so it does not leave that."""
-    before, after = then.facts[name], now.facts[name]
+    before = then.facts[name]
+    after = now.facts[name]
     if name == "figures":
         return _has_other_figures(then.coverage, now.coverage)
     if name == "damage" and before == after:

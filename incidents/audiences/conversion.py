@@ -174,7 +174,8 @@ def _count_judged_items() -> None:
         if not judged and (last := answer.history.order_by("history_id").last()):
             judged = _version_at(incident, last.history_date).data_items
         is_behind = bool(judged and _added(_items_in(judged), _items_in(incident.data_items)))
-        answer.judged_items, answer.judged_additions = judged, incident.item_additions - is_behind
+        answer.judged_items = judged
+        answer.judged_additions = incident.item_additions - is_behind
         answer.save_as(SYSTEM, action="answer_duties", reason=REASON)
 
 
@@ -182,7 +183,8 @@ def _total_published_figures() -> None:
     """Earlier releases listed the rows without their total, which is no other fact."""
     for incident in Incident.objects.filter(published_facts__isnull=False):
         counts = list(incident.quantities.filter(counted=Counted.AFFECTED, is_removed=False))
-        listed, totalled = "、".join(map(str, counts)), "、".join(count_words(counts))
+        listed = "、".join(map(str, counts))
+        totalled = "、".join(count_words(counts))
         if incident.published_facts and incident.published_facts["figures"] == listed != totalled:
             incident.published_facts["figures"] = totalled
             incident.save_as(SYSTEM, action="edit_incident", reason=REASON)

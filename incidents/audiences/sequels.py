@@ -38,7 +38,8 @@ def has_former_summary(statement: Statement) -> bool:
     log, last = _last_word(statement, statement.incident)
     if last is None:
         return False
-    then, now = last.account.facts, log.present_account(statement.incident).facts
+    then = last.account.facts
+    now = log.present_account(statement.incident).facts
     is_other = any(then[name] != now[name] for name in ("summary", "kind", "is_wrongful"))
     return is_other and then["content"] == now["content"]
 

@@ -48,7 +48,8 @@ def record_exemption(incident: Incident, *, actor: Actor) -> None:
 
 
 def _store(record: FactRecord, account: Account, actor: Actor, action: str) -> None:
-    record.coverage, record.facts = asdict(account.coverage), account.facts
+    record.coverage = asdict(account.coverage)
+    record.facts = account.facts
     record.save_as(actor, action=action)
 
 

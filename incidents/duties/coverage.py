@@ -104,7 +104,7 @@ def report_changes(last: Coverage, now: Coverage, law: Law) -> str:
     changes = [
         f"件数・人数の変更（{counts}）" if last.counts != now.counts and not growth(last.counts, now.counts) else ""
     ]
-    changes += [_removed_words(last, now), *(f"{one.article}の非該当" for one in gone if one.law == law)]
+    changes += [_removed_words(last, now), *(f"{head.article}の非該当" for head in gone if head.law == law)]
     return "、".join(filter(None, [report_gap(last, now, law), *changes]))
 
 

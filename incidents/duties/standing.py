@@ -254,7 +254,8 @@ def duties_of_all(incidents: Sequence[Incident], day: date) -> list[Duties]:
     left = Statement.objects.filter(incident__in=numbers).as_of(day, with_cancelled=True)
     papers = list(left.annotate(options=Subquery(options)))
     excused = [one.pk for one in incidents if one.notice_exemption or one.exemption_decided_on]
-    issued, contacts = _by_case(papers), _by_case(tellings)
+    issued = _by_case(papers)
+    contacts = _by_case(tellings)
     past = PastFacts({*issued, *contacts, *excused})
     holders = holders_of(numbers)
     found = []
@@ -410,7 +411,8 @@ def _notice(
     """What became of the notice that `laws` ask for. 不開示情報 excuses that of 法第68条 alone."""
     first = min((on for on, _, named in entries if named.reach != Reach.UNDELIVERED), default=None)
     last = decisions[-1] if decisions else Exemption("", "", None, None, now)
-    ground, persons = last.ground, persons_of(read.quantities)
+    ground = last.ground
+    persons = persons_of(read.quantities)
     # That nobody could be told while nobody knew who was affected says nothing about those who are known now.
     is_identified = ground == NoticeExemption.DIFFICULT and last.covered.is_upper_bound and not now.is_upper_bound
     excuses_all = ground == NoticeExemption.DIFFICULT or read.scope.is_legacy

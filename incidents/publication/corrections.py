@@ -76,7 +76,7 @@ def review_summary(incident: Incident, page: dict[str, str], before: Mapping[str
     """
     doubtful = doubtful_facts(before, summary_facts(incident))
     if doubtful and (holds is False or (holds is None and "has_my_number" in doubtful)):
-        published = incident.published_facts or page
+        published: Mapping[str, Any] = incident.published_facts or page
         incident.published_facts = {**published, _STATED: doubtful | published.get(_STATED, {})}
     elif _STATED in (incident.published_facts or {}):  # the edit may have been taken back
         keep_published(incident, page)
@@ -85,7 +85,7 @@ def review_summary(incident: Incident, page: dict[str, str], before: Mapping[str
 def is_summary_outdated(incident: Incident, now: Mapping[str, str]) -> bool:
     """An earlier release marked an outdated summary by keeping the published facts although none of them differed."""
     published = incident.published_facts
-    return bool(published) and (_contradicts(incident, published) or published == now)
+    return published is not None and (_contradicts(incident, published) or published == now)
 
 
 def _contradicts(incident: Incident, published: Mapping[str, Any]) -> bool:

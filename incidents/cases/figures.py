@@ -126,8 +126,8 @@ def words(figure: Figure) -> str:
 
 def listed(found: Sequence[Figure]) -> str:
     """Return the figures on one line that `parse` reads back, a breakdown in brackets behind its whole."""
-    if any(one.is_breakdown for one in found):
-        return "、".join(count_words(Quantity(**one._asdict()) for one in found))
+    if any(figure.is_breakdown for figure in found):
+        return "、".join(count_words(Quantity(**figure._asdict()) for figure in found))
     return "、".join(map(words, found))
 
 

@@ -225,7 +225,7 @@ class CaseBook:
             "departments": departments,
             "kind": name_key(row.kind.name) == name_key(case.kind.name),
             "cause": spelling_key(row.cause.text or "") == spelling_key(case.cause),
-            "figures": listed(row.told.figures) == listed([of(one) for one in case.counts]),
+            "figures": listed(row.told.figures) == listed([of(count) for count in case.counts]),
         }
         # A similar text at another time is the same mistake made again.
         facts["text"] = facts["text"] and (facts["date"] or text == known)

@@ -188,9 +188,11 @@ def count_words(quantities: Iterable[Quantity]) -> list[str]:
     if not persons:
         return [str(row) for row in rows]
     if len(persons) == 1:
-        whole, parts = str(persons[0]), breakdown
+        whole = str(persons[0])
+        parts = breakdown
     else:
-        whole, parts = _sum(persons).words, persons + breakdown
+        whole = _sum(persons).words
+        parts = persons + breakdown
     if parts:
         whole += f"（{'、'.join(map(str, parts))}）"
     return [whole if row is persons[0] else str(row) for row in wholes if row is persons[0] or not row.counts_persons]

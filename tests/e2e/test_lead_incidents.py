@@ -92,7 +92,6 @@ def take_to_the_end(clerk, office, head, picture):
 
 
 @pytest.mark.main_flow
-@pytest.mark.quick
 def test_a_leak_is_told_once_and_closed_in_38_screens(ward):
     choose()
     clerk = Walk(ward.window("shuno-tanto"))

@@ -19,7 +19,7 @@ SPARE_ROWS = 6  # the stylesheet shows one at a time
 _MOST_ROWS = 100
 _COLUMNS = ("kind", "what", "value", "unit", "certainty")
 # A further row prints as it is typed, so it has no qualifier until one is chosen.
-_QUALIFIERS = [("", "（なし）"), *(one for one in Certainty.choices if one[0] != Certainty.EXACT)]
+_QUALIFIERS = [("", "（なし）"), *(choice for choice in Certainty.choices if choice[0] != Certainty.EXACT)]
 _ROW_FIELD = re.compile(r"count_([0-9]{1,3})_(?:kind|what|value|unit|certainty)")
 # The fields in which a program written for an earlier release sends the figures as text.
 _TEXT_FIELDS = {"quantities": "件数・人数", "handled": "取扱数"}
@@ -77,7 +77,7 @@ class CountForm(CaseForm):
         self.stored_counts = list(stored)
         rows = _initial_rows(self.stored_counts)
         sent = [int(found[1]) for name in self.data if (found := _ROW_FIELD.fullmatch(name))]
-        self.row_numbers = range(1, max([len(rows) + SPARE_ROWS, *(min(one, _MOST_ROWS) for one in sent)]) + 1)
+        self.row_numbers = range(1, max([len(rows) + SPARE_ROWS, *(min(number, _MOST_ROWS) for number in sent)]) + 1)
         fields = _person_fields()
         initial = _initial_persons(self.stored_counts)
         for number in self.row_numbers:
@@ -104,7 +104,9 @@ class CountForm(CaseForm):
         for number in self.row_numbers:
             fields = {column: self[f"count_{number}_{column}"] for column in _COLUMNS}
             is_used = any(fields[column].value() for column in ("kind", "what", "value", "unit"))
-            rows.append({"fields": fields.values(), "is_used": is_used or any(one.errors for one in fields.values())})
+            rows.append(
+                {"fields": fields.values(), "is_used": is_used or any(field.errors for field in fields.values())}
+            )
         return rows
 
     @property
@@ -148,7 +150,9 @@ class CountForm(CaseForm):
             affected = [figures.of(row) for row in self._stored(Counted.AFFECTED)]
             return affected, [figures.of(row) for row in self._stored(Counted.HANDLED)]
         whole = self._whole()
-        parts, others, handled = [], [], []
+        parts = []
+        others = []
+        handled = []
         for number in self.row_numbers:
             figure = self._row_figure(f"count_{number}", whole)
             if figure is None:
@@ -164,7 +168,8 @@ class CountForm(CaseForm):
 
     def _whole(self) -> Figure | None:
         """Return the total of persons, or None where it was left open or is refused."""
-        value, certainty = self.cleaned_data["persons"], self.cleaned_data["persons_certainty"]
+        value = self.cleaned_data["persons"]
+        certainty = self.cleaned_data["persons_certainty"]
         if value is None and (not certainty or (certainty == Certainty.EXACT and self._has_breakdown())):
             return None
         if not certainty:
@@ -267,7 +272,8 @@ def _initial_rows(stored: Sequence[Quantity]) -> list[Mapping[str, object]]:
 
 
 def _initial_row(row: Quantity) -> dict[str, object]:
-    what, unit = row.of_what, row.unit
+    what = row.of_what
+    unit = row.unit
     if row.counted == Counted.HANDLED:
         kind = RowKind.HANDLED
         what += "延べ" if row.is_gross else ""

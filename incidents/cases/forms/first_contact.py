@@ -10,7 +10,8 @@ from incidents.models import Audience, Certainty, Means, Quantity, Reach
 from incidents.models.quantities import total_persons
 from web.forms import ECHO, CaseForm
 
-_APOLOGISED, _EXPLAINED = "apologised", "explained"
+_APOLOGISED = "apologised"
+_EXPLAINED = "explained"
 _ANSWERS = [
     ("", "（未連絡・未確認）"),
     (_APOLOGISED, "連絡した（謝罪や一報のみ）"),
@@ -25,7 +26,7 @@ class FirstContactForm(CaseForm):
     persons_told = forms.ChoiceField(label="本人への連絡", choices=_ANSWERS, required=False)
     told_means = forms.ChoiceField(
         label="連絡の方法",
-        choices=[("", "選択してください"), *((one.value, one.label) for one in _MEANS)],
+        choices=[("", "選択してください"), *((means.value, means.label) for means in _MEANS)],
         required=False,
     )
     told_on = PartialDateFormField(label="連絡した日", required=False, widget=forms.TextInput(attrs=ECHO))

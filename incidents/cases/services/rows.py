@@ -74,7 +74,7 @@ def count(
 ) -> None:
     """Exactly these figures in this order; what stands already is not written again."""
     before = list(incident.quantities.filter(is_removed=False, counted=counted))
-    if [_as_printed(of(row)) for row in before] == [_as_printed(one) for one in figures]:
+    if [_as_printed(of(row)) for row in before] == [_as_printed(figure) for figure in figures]:
         return
     for row in before:
         row.is_removed = True

@@ -56,7 +56,7 @@ class CountField(forms.IntegerField):
             **options,
         )
 
-    def to_python(self, value: Any) -> int | None:
+    def to_python(self, value: object) -> int | None:
         if isinstance(value, str):
             value = unicodedata.normalize("NFKC", value).strip()
             if re.fullmatch(r"[0-9]{1,3}(,[0-9]{3})+", value):
@@ -226,8 +226,11 @@ def _row_fault(kind: str, value: int | None, unit: str, whole: Figure | None) ->
 
 
 def _person_fields() -> dict[str, forms.Field]:
-    persons = CountField("対象の人数", help_text="情報が漏えい等した（おそれのある）本人の数")
-    persons.template_name = "incidents/_count_fields.html"
+    persons = CountField(
+        "対象の人数",
+        help_text="情報が漏えい等した（おそれのある）本人の数",
+        template_name="incidents/_count_fields.html",
+    )
     certainty = forms.ChoiceField(
         label="人数の確度",
         choices=Certainty.choices,

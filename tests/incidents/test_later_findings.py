@@ -47,7 +47,7 @@ def test_a_new_fact_is_read_and_judged_before_any_further_paper(officer):
     desk = DeskUser(officer).visit(incident)
     assert desk.present_step == "追加の報告の確認"
     assert "口座も載っていた。" in desk.text
-    change(incident, data_items=ITEMS)
+    change(incident, data_items=ITEMS, payment_means="account")
     desk.visit(incident).click("内容を確認した")
     assert clerk.visit(incident).present_step == "情報公開課の対応を待っています"
     assert desk.present_step == "報告義務の判定"
@@ -92,7 +92,7 @@ def test_a_second_notice_voids_no_approved_release_and_each_has_its_day(officer)
     tell(EARLIER, audience="police")
     tell(EARLIER, audience="persons", persons=150)
     release = complete(drafted(incident, RELEASE, day=TODAY))
-    assert f"{EARLIER.month}月{EARLIER.day}日　本人（150名）に通知しました。" in texts(release)["response"]
+    assert f"{EARLIER.month}月{EARLIER.day}日　対象の方（150名）に文書で通知しました。" in texts(release)["response"]
     approval.approved(release, approval.office())
     tell(TODAY, audience="persons", persons=150)
     assert not is_void(release)

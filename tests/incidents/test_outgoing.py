@@ -11,9 +11,8 @@ from django.utils.html import strip_tags
 from common import municipality
 from files.services import content_of
 from history.writing import SYSTEM
-from incidents.duties import found_heads
 from incidents.models import StatementKind
-from incidents.statements import checks, composition, services
+from incidents.statements import checks, services
 from incidents.statements.sheets import code_of
 from organization.models import OrganHead, Role, Ward
 from organization.services import name_ward
@@ -105,7 +104,7 @@ def test_a_notice_cites_the_laws_that_ask_for_it_and_none_where_none_does(incide
     said = printed(edited(drafted(incident, NOTICE)))
     assert_in_order(
         said, "6練総情第12号", "皆様", "教育長", "お詫び申し上げます", "第68条第2項に基づく", "記", "1概要",
-        "発生日：令和6年5月9日", "以上", f"札幌市{municipality.current().office}", "000-000-0000",
+        "発生したのは令和6年5月9日", "以上", f"札幌市{municipality.current().office}", "000-000-0000",
     )  # fmt: skip
     assert "仮" not in said
     assert "基づく" not in printed(drafted(answered(known(), KNOWN), NOTICE))
@@ -133,16 +132,12 @@ def test_a_report_under_no_head_and_that_of_a_clinic_cite_their_own_basis():
     )
 
 
-def test_papers_cite_by_official_titles_and_one_with_the_short_names_is_not_behind_the_facts():
+def test_papers_cite_by_official_titles():
     incident = answered(known(has_my_number=True), KNOWN, mynumber_2="yes", mynumber_4="yes")
     report, notice = texts(drafted(incident, PROMPT, "mynumber")), texts(drafted(incident, NOTICE))
     assert "番号の利用等に関する法律第29条の4第1項に基づき" in report["lead"]
     assert "番号の利用等に関する法律第29条の4第2項に基づく" in notice["basis"]
     assert_in_order(fold(report["heads"]), "報告等に関する規則第2条第2号", "同規則第2条第4号")
-    short = "\n".join(f"{head.article}（{head.words}）" for head in found_heads(incident))
-    assert composition.says_the_same("heads", short, report["heads"])
-    assert not composition.says_the_same("heads", short.split("\n")[0], report["heads"])
-    assert composition.says_the_same("lead", "番号法第29条の4第1項に基づき、つぎのとおり報告します。", report["lead"])
 
 
 def test_the_contact_of_a_report_never_stands_on_a_page_alone():

@@ -41,7 +41,7 @@ def one_after_another(
             shared = ending
         else:
             shared.append(_shared(versions))
-    cases = []
+    cases: list[Drafted] = []
     for number, (draft, title) in enumerate(zip(drafts, titles, strict=True), 1):
         cases += _of_incident([section for section in draft if section.key in own_keys], number, title)
     return [*opening, *cases, *ending]

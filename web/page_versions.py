@@ -120,7 +120,8 @@ def _differences(
             label = f"{subject}　{one.label}"
             name, is_json = field.name, any(isinstance(getattr(row, field.attname, ""), dict) for row in (old, new))
             is_default = old is None and field.has_default() and getattr(new, field.attname) == field.get_default()
-            if name in parents or name.endswith(("lock", "digest")) or is_default:
+            is_noise = old is None and (name == "position" or getattr(new, field.attname) is False)
+            if name in parents or name.endswith(("lock", "digest")) or is_default or is_noise:
                 continue
             if STAND_IN in (one.before, one.after):
                 yield changes.Change(label, one.before, one.after and f"変更あり{STAND_IN}")

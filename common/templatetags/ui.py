@@ -146,7 +146,12 @@ def error_summary(*given: Any) -> dict[str, Any]:
         if isinstance(formset, forms.BaseFormSet):
             lines += [{"id": "", "label": "", "message": str(text)} for text in formset.non_form_errors()]
     places = {line["id"] for line in lines if line["id"]}
-    return {"lines": lines, "places": len(places) + sum(not line["id"] for line in lines)}
+    codes = [error.code for form in _forms(given) for errors in form.errors.as_data().values() for error in errors]
+    return {
+        "lines": lines,
+        "places": len(places) + sum(not line["id"] for line in lines),
+        "only_asks": codes.count("question") == len(lines),
+    }
 
 
 def _forms(given: Iterable[Any]) -> Iterable[forms.BaseForm]:

@@ -67,6 +67,16 @@ class PersonsNotice:
         return bool(self.articles) and not self.groups.is_met
 
     @property
+    def is_partly_given(self) -> bool:
+        """Tell whether some were told although the law asks for nothing, and others were not."""
+        return not self.articles and bool(self.issued_on and (self.groups.owed or self.groups.returned))
+
+    @property
+    def untold_note(self) -> str:
+        """Return the sentences for a notice that `is_partly_given`."""
+        return f"{self.groups}法令上の通知義務はありません。残りの本人に知らせるかどうかを判断してください。"
+
+    @property
     def remainder(self) -> str:
         """The groups, and why it is still owed, in sentences."""
         if not self.is_open:

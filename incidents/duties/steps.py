@@ -1,11 +1,13 @@
 """Where the judgement of an incident's duties is made, and what it waits for."""
 
+from collections.abc import Sequence
+
 from django.urls import reverse
 
 from common.wareki import month_day
-from incidents.duties.standing import Duties
+from incidents.duties.standing import Duties, PersonsNotice
 from incidents.models import DutyReply, Incident
-from web.steps import Wait
+from web.steps import Link, Step, Wait
 
 OPEN_ONLY = "open"
 
@@ -37,3 +39,8 @@ def wait_for_facts(duties: Duties) -> Wait | None:
         deadline = duties.awaited[-1] if duties.running else duties.awaited[0]
         facts.append(("確認の期限", f"{month_day(deadline.last)}（{deadline.label}）"))
     return Wait("所管課の調査の結果を待っています", facts=facts)
+
+
+def voluntary_notice_step(notice: PersonsNotice, links: Sequence[Link]) -> Step:
+    """Return the step for persons who were left out of a notice that no law requires. It is open, but no task."""
+    return Step("本人への通知（任意）", optional=True, note=notice.untold_note, links=links)

@@ -6,6 +6,7 @@ from typing import Any
 from django import forms
 from django.utils import timezone
 
+from common.explicit_answers import ask, was_asked
 from common.formfields import RowsChosenField, WholeDateField
 from common.leaks import Law
 from common.validators import long_text, reason_text
@@ -437,8 +438,13 @@ class IssueForm(CaseForm):
 
     def __init__(self, *args: Any, statement: Statement, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
+        ask(self.fields["issued_on"], required=False)
         if statement.kind in RECIPIENTS:
             self._ask_about_telling(statement)
+
+    def arguments(self) -> dict[str, Any]:
+        """The day of a released POST may still give way to that of the sending."""
+        return super().arguments() | {"keeps_day": was_asked(self, "issued_on")}
 
     def _ask_about_telling(self, statement: Statement) -> None:
         is_report = statement.kind in LEAK_REPORTS

@@ -306,6 +306,7 @@ def issue_statement(
     reach: str = "",
     publishes: bool = False,
     posts: bool = False,
+    keeps_day: bool = False,
 ) -> Statement:
     """書類の発出: the sheet as it stands is kept as PDF and never changes again; `on` is today.
 
@@ -313,6 +314,7 @@ def issue_statement(
     速報, 確報 or 本人通知 is listed once it is sent; `persons` of them by `means`. Raises NoLongerDraft, StaleEdit,
     WrongIssueDay, WrongPaperDay, NotOwed, NotJoinable, Incomplete, Unfilled, PartsMissing, NamesStaff, FactsChanged,
     HeadsUndecided, NotApproved, MissingGlyphs, ValidationError (more `persons` than the group `reach` has).
+    An approved paper is dated when it leaves. With `keeps_day`, a past `issued_on` is refused in place of being moved.
     """
     row = _locked(statement, actor, "issue_statement")
     row.check_lock(lock)
@@ -325,6 +327,8 @@ def issue_statement(
     with issues.issue(
         row.PAPER_KIND, row, issued_on=issued_on, on=on, actor=actor, particulars=particulars
     ) as dispatch:
+        if keeps_day and issued_on not in (on, dispatch.issued_on):
+            raise _other_day(dispatch, issued_on, on)
         dispatch.options = {"records_telling": records_telling, "persons": persons}
         if publishes:  # its sending then records the day of publication too
             dispatch.options["publishes"] = True
@@ -347,6 +351,16 @@ def issue_statement(
     if dispatch.replaces:
         take_down_outdated(Statement.objects.filter(pk=dispatch.replaces.row), reason=PAPER_CORRECTED, actor=actor)
     return row
+
+
+def _other_day(dispatch: Dispatch, typed: date, on: date) -> ValidationError:
+    today = f"本日（{format_date(on)}）"
+    if dispatch.approved_on and typed < dispatch.approved_on:
+        words = f"発出日は、決裁日（{format_date(dispatch.approved_on)}）から{today}までの日にしてください。"
+    else:
+        words = "書類の日付は、送付する日になります。"
+        words += f"発出日を{today}にするか、送付済みとして送付日に同じ日を入力してください。"
+    return ValidationError({"issued_on": words})
 
 
 def require_ready(statement: Statement, on: date, actor: Actor) -> None:

@@ -15,3 +15,4 @@ import "./paper.js";
 import "./pick.js";
 import "./choices.js";
 import "./rows.js";
+import "./follow-ups.js";

@@ -202,7 +202,7 @@ def test_a_contractors_ransomware_case_owes_more_when_its_count_grows(ward):
     field(page, "発覚日").fill(DAY)
     field(page, "内容").fill("納付書の印刷の委託先で、サーバーがランサムウェアに感染した。")
     field(page, "対象の人数").fill("3000")
-    page.get_by_role("radio", name="確定", exact=True).check()
+    field(page, "人数の確度").select_option("exact")
     field(page, "個人情報の項目").fill("氏名、住所、税額")
     for label in ("要配慮個人情報", "特定個人情報", "財産的被害のおそれ"):
         field(page, label).select_option("no")

@@ -32,7 +32,7 @@ def report(page, persons):
     page.locator("[name=actor]").select_option("ward")
     field(page, "内容").fill(SUMMARY)
     field(page, "対象の人数").fill(persons)
-    page.get_by_role("radio", name="確定", exact=True).check()
+    field(page, "人数の確度").select_option("exact")
     page.get_by_role("button", name="報告", exact=True).click()
     expect(heading(page)).to_have_text(TITLE)
 

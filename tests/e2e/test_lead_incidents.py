@@ -34,7 +34,7 @@ def report(walk):
     field(page, "発覚日").fill(format_date(today))
     field(page, "内容").fill(NOTE)
     field(page, "対象の人数").fill("150")
-    page.get_by_role("radio", name="確定", exact=True).check()
+    field(page, "人数の確度").select_option("exact")
     field(page, "個人情報の項目").fill("氏名、住所、税額")
     for label in ("要配慮個人情報", "特定個人情報", "財産的被害のおそれ", "不正の目的のおそれ"):
         field(page, label).select_option("no")

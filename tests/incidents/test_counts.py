@@ -206,6 +206,16 @@ def test_the_duty_questions_take_the_missing_count_in_place_of_an_answer(officer
     assert (words(incident), [head.code for head in duties_of(incident, TODAY).found]) == ("150名分", ["rule43-4"])
 
 
+def test_the_history_tells_a_changed_count_in_one_line(officer):
+    desk = DeskUser(officer)
+    incident = known(figures="1名分")
+    desk.page = desk.open(reverse("edit_incident", args=[incident.pk]))
+    desk.click("保存", persons="2", **row(1, "other", "", "1", "通"))
+    entries = desk.client.get(incident.get_absolute_url(), {"tab": "history"}).context["entries"]
+    told = [(change.label, change.before, change.after) for change in entries[0].changes if "件数" in change.label]
+    assert told == [("件数・人数", "1名分", "2名分、1通")]
+
+
 def test_closing_asks_for_the_missing_count_alone(officer):
     desk = DeskUser(officer)
     incident = answered(known(figures="", cause="確認不足", noticed_on="R6.5.10", **CLEAR), TODAY)

@@ -4,10 +4,12 @@ import pytest
 from django.urls import reverse
 from django.utils import timezone
 
+from history.writing import SYSTEM
+from incidents.cases.services.reporting import accept_incident
 from incidents.duties.standing import duties_of
 from incidents.models import Audience, DutyReply, Incident, Means, Reach, Recovery
 from organization.models import Role
-from tests.incidents.factories import IncidentKindFactory
+from tests.incidents.factories import IncidentKindFactory, answered
 from tests.incidents.pages import boxes, signed_in
 from tests.incidents.test_steps import CLEAR
 from tests.organization.factories import DepartmentFactory
@@ -46,6 +48,17 @@ def test_a_department_that_knows_everything_leaves_the_office_nothing_to_type(an
     )
     asked = duties_of(incident, timezone.localdate()).questions
     assert {one.suggestion.reply for one in asked if one.head.code != "rule43-5"} == {DutyReply.NO}
+
+
+def test_a_person_who_was_left_out_of_a_voluntary_notice_is_named_at_the_closing():
+    report(
+        **dict.fromkeys(CLEAR, "no") | VISIT | {"persons_told": "explained", "told_persons": "1", "cause": "確認不足"}
+    )
+    incident = answered(accept_incident(Incident.objects.get(), actor=SYSTEM), timezone.localdate())
+    office = signed_in(Role.OFFICE)
+    assert "未通知1人" in office.get(reverse("close_incident", args=[incident.pk])).text
+    assert "未通知の本人" not in office.get(incident.get_absolute_url(), {"tab": "tellings"}).text
+    assert not duties_of(incident, timezone.localdate()).open_points
 
 
 def test_details_that_the_page_has_hidden_again_store_no_telling():

@@ -12,7 +12,7 @@ from tests.wards import shared
 
 pytestmark = pytest.mark.django_db
 
-QUESTION = "項目の変更の内容"
+QUESTION = "項目を追加しましたか。"
 
 _officer, officer = shared(officer_with_policy)
 
@@ -30,9 +30,10 @@ def editing(officer, incident):
 @pytest.mark.parametrize(("answer", "counted"), [("added", (1, 0)), ("removed", (0, 1)), ("reworded", (0, 0))])
 def test_the_edit_page_asks_once_the_items_differ_and_only_the_answer_counts(officer, answer, counted):
     desk = editing(officer, known(data_items="氏名、口座番号"))
-    assert QUESTION not in desk.text
+    assert desk.page.root.xpath("//*[@hidden]//input[@name='item_change']")
     desk.click("保存", status=422, data_items="氏名、口座番号と暗証番号")
-    assert QUESTION in desk.text
+    assert (QUESTION in desk.text, "誤りがあります" in desk.text) == (True, False)
+    assert not desk.page.root.xpath("//*[@hidden]//input[@name='item_change']")
     assert not desk.page.root.xpath("//input[@name='item_change'][@checked]")
     desk.click("保存", item_change=answer)
     assert (Incident.objects.get().data_items, changes()) == ("氏名、口座番号と暗証番号", counted)

@@ -45,7 +45,7 @@ class ReportIncidentForm(FirstContactForm, IncidentForm):
             "詳細（判明している場合に入力）",
             (
                 *HARMS, "secondary_damage", "secondary_damage_note", "identifiability", "is_encrypted",
-                "loss_record_kept", "cause_code", "cause_certainty", "actor_note", "partner", "activity",
+                "loss_record_kept", "cause_certainty", "actor_note", "partner", "activity",
                 "provision", "personal_file",
             ),
         ),
@@ -58,13 +58,14 @@ class ReportIncidentForm(FirstContactForm, IncidentForm):
     field_order = (
         "title", "department", "kind", "occurred_on", "noticed_on", "actor", "outsourcing", "department_knew_on",
         "summary", "persons", "data_items", "has_special_care", "has_my_number", "risks_property", "is_wrongful",
-        "payment_means", "channel", "recipient", "cause", "recovery", "recovery_note", "persons_told", "told_means",
-        "told_on", "told_persons",
+        "payment_means", "channel", "recipient", "cause", "cause_code", "recovery", "recovery_note", "persons_told",
+        "told_means", "told_on", "told_persons",
     )  # fmt: skip
 
     def __init__(self, *args: Any, actor: User, may_accept: bool = False, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
         self.ask_counts()
+        self.fields["cause"].widget.attrs["placeholder"] = " "  # the stylesheet shows 原因の分類 once it is filled
         if may_accept:
             self.fields["accept"] = forms.BooleanField(label="報告と同時に受け付ける", required=False, initial=True)
         sections = Department.objects.sections().as_of(timezone.localdate()).select_related("parent")

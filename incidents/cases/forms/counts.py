@@ -233,9 +233,8 @@ def _person_fields() -> dict[str, forms.Field]:
     )
     certainty = forms.ChoiceField(
         label="人数の確度",
-        choices=Certainty.choices,
+        choices=[("", "選択してください"), *Certainty.choices],
         required=False,
-        widget=forms.RadioSelect,
         help_text="入力した人数の一部だけが対象の場合は、「最大」を選択します。",
     )
     return {"persons": persons, "persons_certainty": certainty}

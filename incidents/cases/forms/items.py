@@ -4,6 +4,7 @@ from typing import Any
 
 from django import forms
 
+from incidents.cases.forms.follow_ups import FollowUpField, require_answer
 from incidents.cases.services.items import ItemChange, items_differ
 from incidents.models import Incident
 from web.forms import CaseForm
@@ -27,12 +28,11 @@ class ItemsForm(CaseForm):
         order = list(self.fields)
         order.insert(order.index(items_field) + 1, ANSWER)
         self.fields[MARKER] = forms.CharField(widget=forms.HiddenInput, required=False, initial="1")
-        self.fields[ANSWER] = forms.ChoiceField(
-            label="項目の変更の内容",
-            choices=ItemChange.choices,
-            required=False,
-            widget=forms.HiddenInput,
-            help_text="追加した場合は、報告義務を改めて判定します。報告・通知済みの相手には、追加を伝える必要があります。",
+        self.fields[ANSWER] = FollowUpField(
+            "項目の変更の内容",
+            ItemChange.choices,
+            [items_field],
+            "追加した場合は、報告義務を改めて判定します。法令に基づき報告・通知した相手には、追加を伝える必要があります。",
         )
         self.order_fields(order)
 
@@ -45,11 +45,7 @@ class ItemsForm(CaseForm):
         if not items:  # whatever was entered next would count as the first items
             self.add_error(self._items_field, "入力済みの項目は、空欄にできません。正しい項目を入力してください。")
             return self.cleaned_data
-        question = self.fields[ANSWER]
-        question.widget = forms.RadioSelect(choices=ItemChange.choices, attrs={"class": "boxes-v"})
-        self.needed = self.needed | {ANSWER}
-        if self.cleaned_data.get(ANSWER) == "":
-            self.add_error(ANSWER, "個人情報の項目が変わっています。項目を追加したかどうかを選択してください。")
+        require_answer(self, ANSWER, "個人情報の項目を変更しました。項目を追加しましたか。")
         return self.cleaned_data
 
     def _changes_items(self, items: str) -> bool:

@@ -13,7 +13,7 @@ from django.utils.functional import cached_property
 from common import fiscal_year
 from dispatches.history_entries import dispatch_entries
 from history import changes
-from incidents.cases import lacking
+from incidents.cases import count_history, lacking
 from incidents.cases.first_hour import first_hour
 from incidents.cases.forms.cancellation import CancelIncidentForm
 from incidents.cases.forms.case import EditIncidentForm, LackingFactsForm, ReportIncidentForm
@@ -127,12 +127,13 @@ def _history(incident: Incident, papers: Sequence[Statement], user: User) -> lis
     subjects |= {paper: paper.get_kind_display() for paper in papers if paper.incident_id == incident.pk}
     # These rows are replaced, not edited, so only their names tell what changed.
     subjects |= {share: f"事故の所管（{share.name}）" for share in incident.departments.all()}
-    subjects |= {count: f"件数・人数（{count}）" for count in incident.quantities.all()}
+    subjects |= {count: count_history.subject_of(count) for count in incident.quantities.all()}
     for name in ("events", "duty_answers", "tellings", "measures"):
         subjects |= {row: str(row._meta.verbose_name) for row in getattr(incident, name).all()}
     names = {paper.pk: subjects[paper] for paper in papers if paper in subjects}
     subjects |= {row: str(row._meta.verbose_name) for row in ReleasePosting.objects.filter(statement__in=list(names))}
     own = [_worded(entry) for entry in changes.entries(subjects, subjects)]
+    own = count_history.with_count_changes(own, incident)
     approvals = dispatch_entries(Statement.PAPER_KIND, names, user)
     return list(merge(own, approvals, key=lambda entry: entry.when, reverse=True))
 

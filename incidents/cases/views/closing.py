@@ -11,6 +11,7 @@ from incidents.cases.forms.measures import CloseIncidentForm
 from incidents.cases.promises import Promise, promises_of
 from incidents.cases.services import reporting
 from incidents.cases.views.answering import IncidentFormView
+from incidents.duties.standing import duties_of
 from incidents.models import StatementSection, StatementStatus
 from incidents.statements.completion import MEASURES, unlisted_measures
 from incidents.statements.joint_releases import readable
@@ -34,7 +35,12 @@ class CloseIncidentView(IncidentFormView):
             promises.append(Promise(f"{row.get_kind_display()}の{step}", "", None, "確認", row.get_absolute_url()))
         standing = papers.filter(status__in=(StatementStatus.DRAFT, StatementStatus.ISSUED), is_destroyed=False)
         sections = StatementSection.objects.filter(statement__in=standing, key__in=MEASURES)
-        return {"promises": promises, "unlisted": unlisted_measures(sections), "incident": self.object}
+        return {
+            "promises": promises,
+            "unlisted": unlisted_measures(sections),
+            "incident": self.object,
+            "notice": duties_of(self.object, self.today).notice,
+        }
 
     def form_valid(self, form: BaseForm) -> HttpResponse:
         """With nothing typed it responds as the button that it was."""

@@ -4,6 +4,7 @@ from typing import Any
 
 from django import forms
 
+from incidents.cases.forms.follow_ups import FollowUpField, require_answer
 from incidents.models import Incident
 from incidents.publication.corrections import doubtful_facts, summary_facts
 from incidents.publication.services.publishing import is_published
@@ -26,13 +27,16 @@ class SummaryForm(CaseForm):
         order = list(self.fields)
         order.insert(order.index("recovery") + 1, ANSWER)
         self.fields[MARKER] = forms.CharField(widget=forms.HiddenInput, required=False, initial="1")
-        self.fields[ANSWER] = forms.ChoiceField(
-            label="公表している概要",
-            choices=_CHOICES,
-            required=False,
-            widget=forms.HiddenInput,
-            help_text=f"「{summary}」",
-        )
+        texts = [f"「{summary}」"]
+        if incident.summary != summary:
+            texts.append(
+                "委員会への報告に記載する、つぎの「内容」も確認してください。正しくなくなる場合は、この画面で改めます。"
+            )
+            texts.append(f"「{incident.summary}」")
+        follows = ["recovery=all", "recovery=part"]
+        if incident.has_my_number:
+            follows.append("has_my_number=no")
+        self.fields[ANSWER] = FollowUpField("公表している概要", _CHOICES, follows, "\n".join(texts))
         self.order_fields(order)
 
     @property
@@ -47,8 +51,5 @@ class SummaryForm(CaseForm):
         if self.cleaned_data.get("has_my_number") == "no":
             now["has_my_number"] = False
         if doubtful_facts(self._stated, now):
-            self.fields[ANSWER].widget = forms.RadioSelect(choices=_CHOICES, attrs={"class": "boxes-v"})
-            self.needed = self.needed | {ANSWER}
-            if self.cleaned_data.get(ANSWER) == "":
-                self.add_error(ANSWER, "公表している概要が、この変更の後も正しいかどうかを選択してください。")
+            require_answer(self, ANSWER, "公表している概要は、この変更の後も正しいですか。")
         return self.cleaned_data

@@ -277,6 +277,8 @@ class CompleteStatementForm(ItemsForm, CountForm, OpenItemsForm):
         if "text_secondary_damage" not in self.fields:
             columns += ["secondary_damage", "secondary_damage_note"]
         folded = [f"fact_{name}" for name in columns]
+        if incident.recovery:
+            folded = ["fact_recovery", "fact_recovery_note", *folded]
         if "data_items" in columns:
             folded.insert(folded.index("fact_data_items") + 1, ANSWER)
         if self.statement.law and (incident.has_private_note or incident.public_summary):

@@ -135,7 +135,10 @@ class IncidentForm(CountForm):
     recipient = choice("漏えい先", Recipient)
     recovery = choice("回収の状況", Recovery)
     recovery_note = text_box(
-        "回収・削除の経過", 2, required=False, help_text="本人への通知とプレスリリースにも記載します。"
+        "回収・削除の経過",
+        2,
+        required=False,
+        help_text="本人への通知とプレスリリースにも記載します。氏名や「Ａ宅」などは入力しません。",
     )
     secondary_damage = choice("二次被害", SecondaryDamage)
     secondary_damage_note = text_box("二次被害の内容", 2, required=False)

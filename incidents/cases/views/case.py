@@ -142,7 +142,8 @@ def _worded(entry: changes.Entry) -> changes.Entry:
     """One action decides the publication and later corrects it."""
     if entry.action == "decide_publication" and entry.typed_reason and getattr(entry.before, "published_on", None):
         entry = replace(entry, action_label="事故の公表内容の訂正")
-    return replace(entry, subject=entry.subject.strip("、"))
+    subjects = dict.fromkeys(filter(None, entry.subject.split("、")))
+    return replace(entry, subject="、".join(subjects))
 
 
 class ReportIncidentView(IncidentFormView):

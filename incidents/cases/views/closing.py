@@ -31,7 +31,7 @@ class CloseIncidentView(IncidentFormView):
             promises.append(Promise("保留した公表の見直し", "", self.object.held_until, "", ""))
         papers = readable(self.object, self.user)
         for row in papers.with_dispatch().filter(dispatch_stage__in=UNDER_WAY):
-            step = "送付" if row.issued_on else "発出（終了する前に、発出または取りやめをしてください）"
+            step = "送付" if row.issued_on else "発出（終了後に発出するには、対応中に戻す必要があります）"
             promises.append(Promise(f"{row.get_kind_display()}の{step}", "", None, "確認", row.get_absolute_url()))
         standing = papers.filter(status__in=(StatementStatus.DRAFT, StatementStatus.ISSUED), is_destroyed=False)
         sections = StatementSection.objects.filter(statement__in=standing, key__in=MEASURES)

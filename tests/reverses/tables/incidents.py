@@ -134,6 +134,7 @@ PAIRS = [
         accepted,
         lambda w: tellings.edit_tellings(w.incident, values=TELLING | {"persons": 2}, on=DAY, actor=w.clerk),
         lambda w: tellings.remove_telling(w.result, reason=REASON, actor=w.clerk),
+        stays={"FactRecord gained *": "it stays with its removed telling, and only a telling in use is read"},
     ),
     Pair(
         "draft_statement",

@@ -183,11 +183,15 @@ class OwnIncidents(Incidents):
         events, measures = (one.objects.in_use().filter(incident=OuterRef("pk")) for one in (TimelineEvent, Measure))
         answers = DutyAnswer.objects.filter(incident=OuterRef("pk"))
         rows = rows.annotate(may_be_reportable=~Exists(answers) | Exists(answers.exclude(reply=DutyReply.NO)))
-        return super().read(rows.annotate(has_events=Exists(events), has_measures=Exists(measures)))
+        cases = super().read(rows.annotate(has_events=Exists(events), has_measures=Exists(measures)))
+        _duties(self, [case for case in cases if case.status == IncidentStatus.REPORTED and case.cause])
+        return cases
 
     def task(self, row: Any) -> Task:
         # The days for a 速報 run out before this task is late.
         task = replace(super().task(row), concerns_head=row.may_be_reportable)
+        if row.status == IncidentStatus.REPORTED and row.cause and looks_plain(row, _duties(self, [row])[row]):
+            return replace(task, is_awaited=True)
         if not row.has_events:
             return replace(task, step_url=reverse("edit_timeline", args=[row.pk]))
         if not row.has_measures:

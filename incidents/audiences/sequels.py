@@ -6,9 +6,9 @@ from common.leaks import HEADS
 from common.wareki import format_date
 from incidents.audiences.accounts import Change, compare
 from incidents.audiences.messages import AUDIENCE_OF, Log, Message, logs_of
-from incidents.models import Audience, Incident, Statement
+from incidents.models import Audience, Incident, Recovery, Statement
 from incidents.models.quantities import PERSONS
-from incidents.publication.wording import public_title
+from incidents.publication.wording import public_actor, public_title
 from incidents.statements.facts import facts_of
 
 SECTION = "changes"
@@ -16,6 +16,11 @@ REPORT_HEADING = "前回の報告からの変更"
 TITLE_SUFFIX = "（続報）"
 _UNKNOWN = "調査中"
 _NO_CHANGE = "発生日、個人情報の項目および原因に、変更はありません。"
+_RECOVERED = {
+    str(Recovery.ALL.label): "対象の個人情報を、全て回収しました。",
+    str(Recovery.PART.label): "対象の個人情報は、一部を回収しています。",
+    str(Recovery.NONE.label): "対象の個人情報は、回収できていません。",
+}
 
 
 def is_sequel(statement: Statement) -> bool:
@@ -65,9 +70,10 @@ def _lines(statement: Statement, incident: Incident, is_correction: bool) -> lis
     if last is None:
         return []
     changes = compare(last.account, log.present_account(incident), last.audience)
-    lines = [_line(change, last) for change in (*_heads_change(statement, last), *changes)]
     if statement.law:
+        lines = [_report_line(change, last) for change in (*_heads_change(statement, last), *changes)]
         return lines or ([] if is_correction else [f"本人の数、{_NO_CHANGE}"])
+    lines = [_sentence(change, last) for change in changes]
     lead = "前回からの変更点は、つぎのとおりです。"
     if is_correction:
         return [lead, *lines] if lines else []
@@ -79,8 +85,6 @@ def _lines(statement: Statement, incident: Incident, is_correction: bool) -> lis
 
 
 def _heads_change(report: Statement, last: Message) -> Iterator[Change]:
-    if not report.law:
-        return
     before = _articles(last.account.coverage.heads, report.law)
     after = _articles([head.code for head in facts_of(report.incident, report.paper_day).heads], report.law)
     if before != after:
@@ -91,9 +95,24 @@ def _articles(codes: Collection[str], law: str) -> str:
     return "、".join(head.article for head in HEADS if head.code in codes and head.law == law) or "該当と判定した号なし"
 
 
-def _line(change: Change, last: Message) -> str:
+def _sentence(change: Change, last: Message) -> str:
+    """Word a change for residents. Nobody knows what was said in a call, so only a paper is quoted."""
     if change.is_prose:
-        return f"・{change.label}：以下に、最新の内容を記載しています。"
+        return f"{change.label}の記載を改めました。"
+    if change.after in _RECOVERED:
+        return _RECOVERED[change.after]
+    if change.after == "あり":
+        return f"{change.label}があることが分かりました。"
+    if not change.after:
+        return f"{change.label}は、改めて調査しています。"
+    if change.before and last.paper:
+        return f"{change.label}を、「{public_actor(change.before)}」から「{public_actor(change.after)}」に改めました。"
+    return f"{change.label}は、「{public_actor(change.after)}」と判明しました。"
+
+
+def _report_line(change: Change, last: Message) -> str:
+    if change.is_prose:
+        return f"・{change.label}：変更あり（該当の欄に記載）"
     # Nobody knows what was said in a call, so only a paper is quoted.
     before = f"（前回の時点：{change.before or _UNKNOWN}）" if last.paper else ""
     return f"・{change.label}：{change.after or _UNKNOWN}{before}"

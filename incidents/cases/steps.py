@@ -36,7 +36,7 @@ from incidents.publication.services.publishing import is_published
 from incidents.publication.steps import batch_wait, hold_step, hold_url
 from incidents.publication.wording import is_bare
 from incidents.timeline.steps import new_fact_steps
-from web.steps import Button, Link, Step
+from web.steps import Button, Link, Step, Wait
 
 _PAPERS = {
     StatementKind.PROMPT: "速報",
@@ -72,6 +72,8 @@ class Progress:
         if self.duties.is_cancelled:
             sent = [step for kind in LEAK_REPORTS for step in self._sent_unasked(kind)]
             return [*sent, *self._follow_ups(), *self._updates(Audience.PERSONS, Audience.PRESS)]
+        if self._awaits_the_office:
+            return self._while_plain()
         publication = self._publication()
         closing = self._closing()
         if self._is_closed and not closing.done:  # what the law asks for needs the reopening, so that leads
@@ -97,6 +99,18 @@ class Progress:
             *spread_steps(self.incident, self.may),
             closing,
         ]
+
+    @property
+    def _awaits_the_office(self) -> bool:
+        """Whether a department looks at its report of a plain incident, of which nothing more is asked."""
+        is_reported = self.incident.status == IncidentStatus.REPORTED
+        return is_reported and "accept_incident" not in self.may and looks_plain(self.incident, self.duties)
+
+    def _while_plain(self) -> list[Step]:
+        wait = Wait(localize("情報公開課の確認を待っています"))
+        note = "報告の内容では、個人情報保護委員会への報告は不要です。"
+        additions = [replace(step, optional=True) for step in self._of_the_department()]
+        return [Step("受付", note=note, wait=wait), *additions]
 
     def _url(self, action: str) -> str:
         return reverse(action, args=[self.incident.pk])
@@ -415,8 +429,9 @@ class Progress:
         if changed := publishing.overtaken(incident, self.policy, self.duties):
             return replace(step, note=f"公表方法の見直しが必要です。{changed.why}", button=decide)
         if incident.publication == Publication.BATCH:
-            links = [Link("一括公表", reverse("publish_batch"))] if decide else []
             wait = batch_wait(incident, self.policy, duties.day)
+            links = [Link("一括公表", reverse("publish_batch"))] if decide and not wait else []
+            links += self._links("直ちに公表する場合", "decide_publication")
             return replace(step, note="期間の終了後に、一括して公表します。", links=links, wait=wait)
         if incident.publication == Publication.AT_ONCE:
             return self._announcement(step)

@@ -184,11 +184,11 @@ class IncidentDesk(Desk[Statement]):
         return context
 
     def _due_now(self, steps: list[Step]) -> Iterator[tuple[str, Link]]:
-        """List what is due by today and stands below the present step."""
+        """List what is overdue, and what is due today and stands below the present step."""
         today = self.progress.duties.day
         dated = []
         for position, step in enumerate(steps, start=1):
-            if step.is_open and step.due and step is not current(steps):
+            if step.is_open and step.due and (step is not current(steps) or step.due < today):
                 dated.append((step.due, Link(step.name, f"#steps-{position}")))
         for promise in self.context["promises"]:
             if promise.url and promise.due_on:

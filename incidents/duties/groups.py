@@ -34,7 +34,9 @@ class Groups:
     bound: str = ""
 
     def __str__(self) -> str:
-        parts = {"通知済み": self.told, "不達": self.returned, "通知しない": self.excused, "未通知": self.owed}
+        has_earlier_notice = self.reached > self.told + self.returned + self.excused
+        owed = "追加の内容が未通知" if has_earlier_notice else "未通知"
+        parts = {"通知済み": self.told, "不達": self.returned, "通知しない": self.excused, owed: self.owed}
         if self.bound:
             known = {"通知済み": self.told, "不達": self.returned}
             return f"本人は{self.bound}です。" + "".join(f"{key}{count:,}人。" for key, count in known.items() if count)

@@ -11,6 +11,7 @@ from common.municipality import localize
 from incidents.models import ActorKind, CauseCertainty, Channel, Incident, Quantity, Recipient, StatementKind
 from incidents.models.choices import Harm
 from incidents.models.quantities import PERSONS, total_persons
+from incidents.statements.contacts import contact_unit
 
 LETTER_TITLE = "個人情報に係る事故について"  # others may see a letter's heading, so it is the same in every case
 FOR_OUTSIDE = (StatementKind.NOTICE, StatementKind.PRESS_RELEASE)
@@ -70,6 +71,11 @@ def proposed_title(incident: Incident) -> str:
     return f"個人情報に係る事故（{incident.kind.name}）"
 
 
+def department_name(incident: Incident) -> str:
+    """Return the reporting department for a proposed title or summary; "" for a school."""
+    return contact_unit([incident.department.name]) if incident.department else ""
+
+
 def proposed_summary(incident: Incident) -> str:
     """It hardly says what happened, so no page offers it; it stands in where a program has written none."""
     who = localize("区") if incident.actor == ActorKind.WARD else incident.get_actor_display()
@@ -82,7 +88,9 @@ def built_summary(incident: Incident, way: str, what: str, whom: str) -> str:
     """Without date and count: every paper and table prints them from the facts."""
     where = "事務" if incident.actor == ActorKind.WARD else incident.get_actor_display()
     what = f"{WITH_MY_NUMBER}{what}" if incident.has_my_number else f"個人情報を含む{what}"
-    return f"{localize('区')}の{where}において、{WAYS[way][1].format(what=what, whom=whom)}"
+    return (
+        f"{department_name(incident) or localize('区')}の{where}において、{WAYS[way][1].format(what=what, whom=whom)}"
+    )
 
 
 def is_bare(summary: str) -> bool:

@@ -28,6 +28,7 @@ from incidents.statements.changes import changes_of, dated, day_at_issue, head_f
 from incidents.statements.checks import finished_page, known_day
 from incidents.statements.joint_releases import incidents_of
 from incidents.statements.recipients import notice_recipients
+from incidents.statements.telling_lines import SEQUEL_READERS
 from organization.municipality import organ_name
 
 _COMMISSION = {"audience": Audience.STATE, "name": COMMISSION, "means": Means.FORM, "is_commission": True}
@@ -188,6 +189,8 @@ def _note_telling(row: Any, dispatch: Dispatch, actor: Actor, action: str) -> No
     given = {"incident_id": row.incident_id, "persons": dispatch.options.get("persons"), "note": note}
     if (reach := (row.coverage or {}).get("reach")) in (Reach.RETURNED, Reach.TOLD):
         given["name"] = Reach(reach).label
+    elif row.kind == StatementKind.NOTICE and not dispatch.replaces_id and row.sections.filter(key="changes").exists():
+        given["name"] = SEQUEL_READERS
     telling = telling or Telling(**given, **RECIPIENTS[row.kind])
     telling.store_as(actor, action="edit_tellings", told_on=PartialDate.of(day), means=dispatch.way or telling.means)
     if dispatch.options.get("telling") != telling.pk:

@@ -3,6 +3,7 @@
 import re
 from collections.abc import Iterator
 
+from common.wareki import Precision
 from incidents import occurrence
 from incidents.models import Channel, Incident, Recipient
 from incidents.models.choices import Harm, PaymentMeans
@@ -35,6 +36,8 @@ def without_receivers(text: str) -> str:
 
 def days_sentence(incident: Incident) -> str:
     """Say when it happened and when it was found."""
+    if incident.occurred_on.precision == Precision.DAY and incident.occurred_words == incident.first_known_on.told():
+        return f"{incident.occurred_words}に発生し、同日に判明しました。"
     if occurrence.is_unknown(incident.occurred_on):
         occurred = "発生した時期は不明"
     else:

@@ -4,6 +4,7 @@ from incidents.models import Audience, Means, Reach, Telling
 
 # What was done there (遺失届, 相談, 削除の依頼) is in no field, so the office may write these lines itself.
 WORDED_BY_OFFICE = (Audience.POLICE, Audience.OTHER)
+SEQUEL_READERS = "続報を送った本人"  # the name on the row of a letter that follows an earlier one
 _NEUTRAL_NAMES: dict[str, str] = {
     Audience.PERSONS: "本人またはその関係者",
     Audience.POLICE: "警察",
@@ -29,6 +30,8 @@ def official_line(telling: Telling, *, hides_name: bool = False) -> str:
         return f"{addressee}で当該事案を報告"
     if telling.report_kind:
         return f"{addressee}に報告（{telling.get_report_kind_display()}）"
+    if telling.name == SEQUEL_READERS:
+        return f"本人{_number(telling)}に続報を通知"
     if telling.audience == Audience.PERSONS:
         return f"{addressee}{_number(telling)}に通知"
     act = "連絡" if telling.audience in WORDED_BY_OFFICE else "報告"
@@ -48,6 +51,8 @@ def public_line(telling: Telling, *, hides_name: bool, is_polite: bool) -> str:
     if telling.audience != Audience.PERSONS:
         return official_line(telling, hides_name=hides_name) + ending
     again = "改めて" if telling.reach in (Reach.TOLD, Reach.RETURNED) else ""
+    if telling.name == SEQUEL_READERS:
+        again = "続報を"
     act = _ACTS.get(telling.means, "に{again}連絡").format(again=again)
     return f"{_persons(telling, hides_name)}{_number(telling)}{act}{ending}"
 
@@ -72,7 +77,7 @@ def _addressee(telling: Telling, hides_name: bool) -> str:
 
 
 def _has_own_name(telling: Telling) -> bool:
-    return telling.name not in ("", *Reach.labels, telling.get_audience_display())
+    return telling.name not in ("", SEQUEL_READERS, *Reach.labels, telling.get_audience_display())
 
 
 def _number(telling: Telling) -> str:

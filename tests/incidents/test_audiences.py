@@ -277,7 +277,7 @@ def test_a_correction_says_what_has_changed_and_ends_the_task(people):
     release = issued(complete(drafted(leak(**FACTS), RELEASE, day=TODAY)), TODAY)
     change(release.incident)
     correction = issued(correct_dispatch(dispatch_of(release), on=TODAY, actor=SYSTEM), TODAY, facts_checked=True)
-    assert "140名分（前回の時点：150名分）" in texts(correction)["changes"]
+    assert "「150名分」から「140名分」に改めました。" in texts(correction)["changes"]
     assert owed() == []
 
 

@@ -71,7 +71,7 @@ def test_the_summary_is_built_from_what_is_asked_and_the_bare_default_is_not_tak
         ):
             assert set(office.post(url, typed | change).context["form"].errors) == wrong
     assert office.post(url, typed | {"what": "申請者の一覧"}).status_code == 303
-    summary = "区の事務において、個人情報を含む申請者の一覧を、誤って別の方に電子メールで送信しました。"
+    summary = "収納課の事務において、個人情報を含む申請者の一覧を、誤って別の方に電子メールで送信しました。"
     assert Incident.objects.get().public_summary == summary
 
 

@@ -13,17 +13,19 @@ from incidents.duties.standing import duties_of
 from incidents.models import Incident, PublicationPolicy
 from incidents.plain.services import NotPlain, OtherPolicy, settle_incident
 from incidents.publication.corrections import present_facts
+from organization.models import Role
 from tests.ending import end_transaction
 from tests.incidents.desk_user import DeskUser, officer_with_policy
 from tests.incidents.factories import answered, edited, reported
 from tests.incidents.test_steps import CLEAR
+from tests.organization.factories import person
 from tests.writes import nothing_written, rolled_back
 
 pytestmark = pytest.mark.django_db
 
 TODAY = timezone.localdate()
 PRESS = "この内容で受け付けて終了"
-SENTENCE = "区の事務において、個人情報を含む書類を、誤って別の方に郵送しました。"
+SENTENCE = "収納課の事務において、個人情報を含む書類を、誤って別の方に郵送しました。"
 PLAIN = CLEAR | {
     "has_private_note": True,
     "occurred_on": str(TODAY - timedelta(days=5)),
@@ -75,6 +77,15 @@ def test_the_home_and_the_desk_lead_there():
     url = reverse("settle_incident", args=[incident.pk])
     for page in (reverse("home"), incident.get_absolute_url()):
         assert f'href="{url}' in office.client.get(page).text
+
+
+def test_the_department_only_waits():
+    incident = reported(figures="1名分", **PLAIN)
+    clerk = DeskUser(person(Role.CLERK, incident.department)).visit(incident)
+    assert "情報公開課の確認を待っています" in clerk.text
+    assert "速報" not in clerk.text
+    assert not clerk.page.root.xpath("//main//*[contains(@class, 'btn-p')]")
+    assert reverse("edit_timeline", args=[incident.pk]) not in clerk.client.get(reverse("home")).text
 
 
 def test_a_refusal_keeps_what_was_typed_and_saves_no_step():

@@ -2,6 +2,7 @@
 
 import pytest
 from django.test import Client
+from django.urls import reverse
 
 from dispatches.services.afterwards import record_sending
 from history.writing import SYSTEM
@@ -65,6 +66,18 @@ def test_only_the_public_page_is_owed_the_recovery_and_the_sequel_goes_on_it(off
     assert public_page().index(RECOVERED) < public_page().index("一部を回収")
     assert owed() == []
     assert texts(first) == printed
+
+
+@pytest.mark.parametrize(("posts", "stay"), [("True", 2), ("False", 0)])
+def test_a_correction_of_the_page_keeps_the_first_release_under_its_posted_sequel_or_warns(officer, posts, stay):
+    change(Incident.objects.get(), "20名分", reason="再集計のため")
+    sequel, _ = issue_sequel(officer, {"posts": posts})
+    assert "対象の個人情報を、全て回収しました。" in texts(sequel)["changes"]
+    client = DeskUser(officer).client
+    url = reverse("decide_publication", args=[sequel.incident_id])
+    assert ("先に続報を掲載" in client.get(url).text) == (stay == 0)
+    assert client.post(url, boxes(client, url) | {"reason": "再集計のため"}).status_code == 303
+    assert ReleasePosting.objects.filter(is_removed=False).count() == stay
 
 
 @pytest.mark.parametrize("answer", [{"posts": "False", "posts-asked": "1"}, {}], ids=["declined", "released"])

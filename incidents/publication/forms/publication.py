@@ -1,5 +1,6 @@
 """事故の公表の入力らん."""
 
+from copy import copy
 from typing import Any
 
 from django import forms
@@ -14,19 +15,24 @@ from common.values.dates import Side
 from common.wareki import Precision, format_date
 from history.actions import typed_reason
 from incidents.duties.forms.tellings import MOST_PERSONS
-from incidents.models import Channel, Incident, Publication, Statement, Strand, Telling, TimelineEvent
+from incidents.models import Channel, Incident, Publication, Recipient, Statement, Strand, Telling, TimelineEvent
 from incidents.models.choices import PaymentMeans
+from incidents.models.quantities import total_persons
 from incidents.publication import wording
-from incidents.publication.publishing import HELD, PUBLISHING, names_in
+from incidents.publication.publishing import HELD, PUBLISHING, names_in, names_told, public_texts
 from incidents.publication.services.publishing import is_published
 from incidents.statements.checks import has_former_contact
 from incidents.statements.contacts import contact_on, contact_unit
-from incidents.statements.facts import facts_of
+from incidents.statements.facts import facts_of, quantities_of
 from incidents.statements.form_items import other_organ
 from incidents.statements.particulars import may_have_leaked, warns_of_fraud
 from incidents.statements.telling_lines import WORDED_BY_OFFICE
 from printing.prose.cleaning import clean
 from web.forms import CaseForm, LockedForm, day_box, text_box
+
+_WORDING_FACTS = ("receivers", "telephone", "payment_means", "recovery_note")
+_MAILS = (Channel.MAIL, *wording.OPEN_ADDRESSES)
+_WITHOUT_RECEIVERS = (Channel.MEDIUM, Channel.PAPER, Channel.INTRUSION, Channel.RANSOMWARE)
 
 
 class SummaryForm(LockedForm):
@@ -67,6 +73,14 @@ class SummaryForm(LockedForm):
             "whom": wording.RECIPIENTS.get(incident.recipient),
         }
 
+    def ask_about_names(self, names: list[str]) -> None:
+        """Ask for the confirmation only where there are such words, and name them."""
+        if names:
+            words = "、".join(dict.fromkeys(names))
+            self.fields["names_checked"].label = f"学校名・個人名と思われる語（{words}）は、名前ではないことを確認した"
+        else:
+            del self.fields["names_checked"]
+
     def asks_what_happened(self) -> bool:
         """Whether the three fields are shown."""
         return wording.is_bare(wording.public_words(self.incident))
@@ -86,7 +100,8 @@ class SummaryForm(LockedForm):
 
     def arguments(self) -> dict[str, Any]:
         """The service's arguments."""
-        return {name: value for name, value in self.cleaned_data.items() if name not in ("what", "way", "whom")}
+        given = {name: value for name, value in self.cleaned_data.items() if name not in ("what", "way", "whom")}
+        return {"names_checked": False} | given
 
 
 class WordingForm(SummaryForm):
@@ -109,12 +124,19 @@ class WordingForm(SummaryForm):
         required=False,
         min_value=1,
         max_value=MOST_PERSONS,
-        help_text="メールの受信者などの人数です。アドレスが見える状態で送信した場合は、空欄なら対象の人数を記載します。",
+        help_text="誤って受け取った人や事業者の数です。",
     )
     # A released POST lacks it, and all its lines were typed for the public.
     offers_lines = forms.CharField(widget=forms.HiddenInput, required=False, initial="1")
     contact = text_box("問合せ先", 2, help_text="本人への通知とプレスリリースに記載します。")
     telephone = forms.CharField(label="問合せ先の電話番号", max_length=100)
+    recovery_note = text_box(
+        "回収・削除の経過",
+        2,
+        required=False,
+        validators=[reason_text],
+        help_text="本人への通知とプレスリリースに記載します。氏名や「Ａ宅」などの内部の表現は改めてください。",
+    )
     payment_means = forms.ChoiceField(
         label="悪用のおそれがある支払手段",
         required=False,
@@ -135,6 +157,9 @@ class WordingForm(SummaryForm):
             self._offer_telling(name, telling)
         self.line_fields += self.tellings
         self._ask_advice()
+        self._ask_receivers()
+        if not incident.recovery_note:
+            del self.fields["recovery_note"]
         if incident.contact and not incident.telephone:
             self.fields["telephone"].required = False
             self.optional_notes = self.optional_notes | {"telephone": "問合せ先に記載がない場合に入力"}
@@ -143,8 +168,21 @@ class WordingForm(SummaryForm):
         if has_former_contact(incident):
             note = "組織改正のため、課名を改めています。課名、係名、所在地および電話番号を確認してください。"
             self.fields["contact"].help_text = note
-        if not any(names_in(str(field.value() or "")) for field in self if field.name != "contact"):
-            del self.fields["names_checked"]
+        texts = [str(field.value() or "") for field in self if field.name != "contact"]
+        self.ask_about_names(names_in("\n".join(texts)))
+
+    def _ask_receivers(self) -> None:
+        incident = self.incident
+        if incident.channel in _MAILS:
+            self.fields[
+                "receivers"
+            ].help_text += "アドレスが見える状態で送信した場合は、空欄なら対象の人数を記載します。"
+            return
+        total = total_persons(quantities_of(incident))
+        is_countless = incident.recipient in (Recipient.NOBODY, Recipient.UNSPECIFIED)
+        is_needless = is_countless or incident.channel in _WITHOUT_RECEIVERS or (total and total.value == 1)
+        if is_needless and not incident.receivers and "receivers" not in self.data:
+            del self.fields["receivers"]
 
     def _ask_advice(self) -> None:
         ask(self.fields["warns_of_fraud"], required=False)
@@ -180,7 +218,7 @@ class WordingForm(SummaryForm):
         return "" if given["offers_lines"] and is_untouched and not given.get(f"adopt_{name}", True) else given[name]
 
     def _facts(self) -> dict[str, object]:
-        sent = {"receivers", "telephone", "payment_means"} & self.fields.keys() & self.data.keys()
+        sent = set(_WORDING_FACTS) & self.fields.keys() & self.data.keys()
         facts = {name: self.cleaned_data[name] for name in sent}
         if "warns_of_fraud" in self.fields and was_asked(self, "warns_of_fraud"):
             facts["warns_of_fraud"] = self.cleaned_data["warns_of_fraud"]
@@ -200,8 +238,12 @@ class WordingForm(SummaryForm):
         contact = contact_on(incident.contact, timezone.localdate())
         organ = other_organ(Statement(incident=incident)) or ours.name
         unit = contact_unit(names or [ours.office])
+        title = wording.proposed_title(incident)
+        if department := wording.department_name(incident):
+            title = f"{department}における{title}"
         return {
-            "public_title": incident.public_title or wording.proposed_title(incident),
+            "public_title": incident.public_title or title,
+            "recovery_note": incident.recovery_note,
             "public_summary": wording.public_words(incident),
             "contact": contact or f"{f'{organ}　{unit}'.strip()}\n{ours.address}".strip(),
             "receivers": incident.receivers,
@@ -213,7 +255,7 @@ class WordingForm(SummaryForm):
 
     def arguments(self) -> dict[str, Any]:
         """The service's arguments."""
-        apart = {*self.line_fields, "offers_lines", "receivers", "telephone", "payment_means", "warns_of_fraud"}
+        apart = {*self.line_fields, *_WORDING_FACTS, "offers_lines", "warns_of_fraud"}
         given = {name: value for name, value in super().arguments().items() if name not in apart}
         given["lines"] = {row.pk: self._confirmed_line(name) for name, row in self.lines.items() if name in self.data}
         given["facts"] = self._facts()
@@ -268,6 +310,10 @@ class DecidePublicationForm(SummaryForm):
 
     def __init__(self, *args: Any, incident: Incident, **kwargs: Any) -> None:
         super().__init__(*args, incident=incident, **kwargs)
+        worded = copy(incident)
+        typed = [self[name].value() or "" for name in ("public_summary", "what", "whom") if name in self.fields]
+        worded.public_summary = "\n".join(filter(None, typed))
+        self.ask_about_names(names_told(public_texts(worded)))
         if not is_published(incident):
             del self.fields["reason"], self.fields["published_on"]
             return

@@ -161,12 +161,15 @@ def decide_publication(
         _set_day(incident, published_on, on)
     if was_public and (differences(was_public[0], present_facts(incident)) or was_public[1] != incident.published_on):
         incident.corrected_on = on
-        take_down_outdated(_outdated_papers(incident), reason=PAGE_CORRECTED, actor=actor)
+        take_down_outdated(outdated_papers(incident), reason=PAGE_CORRECTED, actor=actor)
     return incident.store_as(actor, action="decide_publication", reason=reason, published_facts=None)
 
 
-def _outdated_papers(incident: Incident) -> QuerySet[Statement]:
-    """Return its papers, but for a release that has told the corrected facts ahead of the public page."""
+def outdated_papers(incident: Incident) -> QuerySet[Statement]:
+    """Return the papers that a correction of the public page takes down.
+
+    A release that has told the corrected facts stays. If it is posted, so do the earlier ones, to which it refers.
+    """
     papers = statements_about(incident)
     log = logs_of((incident.pk,))[incident.pk]
     last = log.last_to(Audience.PRESS)
@@ -176,7 +179,7 @@ def _outdated_papers(incident: Incident) -> QuerySet[Statement]:
     now = present_facts(incident)
     is_ahead = last.record.facts.get("page", now) == now
     if is_ahead and not owed_changes(last.account, log.present_account(incident), Audience.PRESS):
-        return papers.exclude(pk=last.paper.pk)
+        return papers.none() if last.is_posted else papers.exclude(pk=last.paper.pk)
     return papers
 
 

@@ -15,7 +15,8 @@ from history.errors import DomainError, ReasonRequired
 from history.writing import Actor
 from incidents.models import IncidentStatus, Publication, YearlyTable
 from incidents.publication import yearly
-from incidents.publication.publishing import names_told, public_texts
+from incidents.publication.corrections import former_figure
+from incidents.publication.publishing import names_told, public_texts, public_words
 from incidents.publication.sheets import CODE, as_it_stands, row_of
 from incidents.statements.staff_names import NamesStaff, persons, require_no_staff_names, staff_names
 from organization import rules
@@ -122,6 +123,9 @@ def _unready(lines: Iterable[yearly.Line]) -> list[Obstacle]:
             faults.append(Obstacle(f"{line.number}番は、受付前です", url))
         elif not case.cause and case.publication != Publication.WITHHELD:
             faults.append(Obstacle(f"{line.number}番に原因がありません", url))
+        elif case.publication != Publication.WITHHELD and (former := former_figure(case, public_words(case))):
+            words = f"{line.number}番の内容に、変更前の数（{former:,}）が残っています"
+            faults.append(Obstacle(words, reverse("decide_publication", args=[case.pk])))
         elif not case.publication and (
             names := names_told(public_texts(case, map(str, line.quantities), line.departments))
         ):

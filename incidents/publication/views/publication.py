@@ -93,6 +93,8 @@ class DecidePublicationView(IncidentFormView):
         return {
             "is_published": services.is_published(self.object),
             "changes": changes,
+            "takes_releases_down": services.outdated_papers(self.object).filter(posting__is_removed=False).exists(),
+            "has_posted_release": statements_about(self.object).filter(posting__is_removed=False).exists(),
             "former_figure": former,
             "is_outdated": corrections.is_summary_outdated(self.object, now),
         }

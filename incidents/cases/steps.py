@@ -18,7 +18,7 @@ from incidents.cases import lacking
 from incidents.cases.related_steps import earlier_day_steps, other_organ_steps, spread_steps, subcontractor_steps
 from incidents.duties.clocks import Deadline
 from incidents.duties.standing import Duties
-from incidents.duties.steps import judgement_url, needs_review, review_note, wait_for_facts
+from incidents.duties.steps import judgement_url, needs_review, review_note, voluntary_notice_step, wait_for_facts
 from incidents.models import (
     LEAK_REPORTS,
     Audience,
@@ -294,6 +294,8 @@ class Progress:
         notice, title = self.duties.notice, "本人への通知"
         links = self._links("電話・訪問・不達を記録", "edit_tellings", f"?audience={Audience.PERSONS}")
         links += self._links("通知しない場合", "exempt_notice") if notice.articles else []
+        if notice.is_partly_given:
+            return voluntary_notice_step(notice, links)
         if notice.issued_on and not notice.is_open:
             sent = self._sent(title, notice.issued_on, [StatementKind.NOTICE])
             letters = [row.sent_on for row in self._papers(StatementStatus.ISSUED, [StatementKind.NOTICE], "")]

@@ -67,6 +67,7 @@ class SettleIncidentView(IncidentFormView):
         return {
             "reasons": list(dict.fromkeys(question.suggestion.why for question in duties.questions)),
             "suggestion": suggestion(incident, policy_on(self.today), duties),
+            "notice": duties.notice,
             "public": public,
             "public_actor": public_actor(public["actor"]),
             "tellings": incident.tellings.in_use().filter(audience=Audience.PERSONS),

@@ -88,9 +88,8 @@ def built_summary(incident: Incident, way: str, what: str, whom: str) -> str:
     """Without date and count: every paper and table prints them from the facts."""
     where = "事務" if incident.actor == ActorKind.WARD else incident.get_actor_display()
     what = f"{WITH_MY_NUMBER}{what}" if incident.has_my_number else f"個人情報を含む{what}"
-    return (
-        f"{department_name(incident) or localize('区')}の{where}において、{WAYS[way][1].format(what=what, whom=whom)}"
-    )
+    who = department_name(incident) or localize("区")
+    return f"{who}の{where}において、{WAYS[way][1].format(what=what, whom=whom)}"
 
 
 def is_bare(summary: str) -> bool:

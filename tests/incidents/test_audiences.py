@@ -114,7 +114,11 @@ def test_items_that_the_department_finds_later_are_judged_and_told_to_everybody_
     for paper in (letter, release, final):
         printed = office.get(page("view_statement", paper)).context["fragment"]
         assert "続報" in printed
-        assert "氏名、住所、所得、口座番号（前回の時点：氏名、住所）" in texts(paper)["changes"]
+        assert texts(paper)["changes"].count("氏名、住所") == 2
+        assert "氏名、住所、所得、口座番号" in texts(paper)["changes"]
+    assert "続報を通知" in texts(final)["person_response"]
+    assert "続報を" in texts(release)["response"]
+    assert "その他参考となる事項" not in office.get(page("view_statement", letter)).context["fragment"]
     assert "原因" not in texts(letter)["changes"]
     assert letter.title.endswith("（続報）")
     assert owed() == []
@@ -140,7 +144,7 @@ def test_a_call_that_is_the_required_notice_is_owed_again_only_by_law(people):
     assert owed() == []
     assert not duties_of(stolen, TODAY).notice.is_open
     letter = drafted(stolen, LETTER, day=TODAY)
-    assert texts(letter)["changes"].endswith("・不正の目的のおそれ：あり")
+    assert texts(letter)["changes"].endswith("不正の目的のおそれがあることが分かりました。")
     assert "対外的な概要は前回のまま" in people[0].get(page("view_statement", letter)).text
     assert duties_of(change(incident, "20名分", data_items="氏名、病名"), TODAY).notice.groups.owed == 20
 
@@ -299,6 +303,6 @@ def test_a_telephone_number_that_a_correction_changes_is_the_cases_from_then_on(
     correction = correct_dispatch(dispatch_of(release), on=TODAY, actor=SYSTEM)
     url = page("edit_statement", correction)
     assert people[0].post(url, boxes(people[0], url) | {"text_contact": "電話　5678"}).status_code == 303
-    assert "・問合せ先：" in texts(issued(correction, TODAY))["changes"]
+    assert "問合せ先の記載を改めました。" in texts(issued(correction, TODAY))["changes"]
     assert texts(drafted(Incident.objects.get(), LETTER, day=TODAY))["contact"] == "電話　5678"
     assert owed() == []

@@ -1,15 +1,19 @@
 """A release and a letter read like a municipality's own, and print only what the fields say."""
 
 import uuid
+from datetime import date
 
 import pytest
 from django.urls import reverse
 
+from common import fiscal_year
 from history.writing import SYSTEM
 from incidents.cases.services.measures import edit_measures
 from incidents.models import Incident, Statement, StatementKind, StatementSection, Telling
+from incidents.publication.services.yearly_tables import obstacles
 from incidents.statements.checks import drafted_now
 from incidents.statements.services import draft_statement
+from tests.incidents.factories import edited
 from tests.incidents.pages import boxes
 from tests.incidents.test_desk import TODAY, _people, leak, opened, send
 from tests.incidents.test_statements import drafted, event
@@ -42,7 +46,7 @@ def test_it_opens_with_what_happened_and_the_apology(people):
     assert list(release)[:4] == ["when", "where", "overview", "apology"]
     summary, days = release["overview"].splitlines()
     assert summary == WORDED["public_summary"]
-    assert days == f"発生したのは{incident.occurred_words}で、{incident.first_known_on.told()}に判明しました。"
+    assert days == f"{incident.occurred_words}に発生し、同日に判明しました。"
     assert (
         release["state"]
         == "この事故により、個人情報が漏えいしたおそれがあります。\n対象の個人情報は、全て回収済みです。"
@@ -120,6 +124,22 @@ def test_the_warning_the_means_of_payment_and_the_telephone_are_answers(people):
     url = reverse("word_incident", args=[incident.pk])
     office.post(url, boxes(office, url) | {"warns_of_fraud": "on", "warns_of_fraud-asked": "1"})
     assert "不審な電話" in printed(incident)["advice"]
+
+
+def test_a_summary_with_a_former_count_stops_the_yearly_table(people):
+    incident = leak("1名分", "rule43_1", cause="確認不足", public_summary="督促状1通を誤って郵送しました。")
+    year = fiscal_year.of(incident.occurred_on.start)
+    after = date(year + 1, 5, 1)
+    assert obstacles(year, after) == []
+    edited(incident, "2名分")
+    assert [obstacle.words for obstacle in obstacles(year, after)] == ["1番の内容に、変更前の数（1）が残っています"]
+
+
+def test_names_are_asked_about_only_where_there_are_some(people):
+    url = reverse("decide_publication", args=[leak(**WORDED).pk])
+    assert "名前ではない" not in people[0].get(url).text
+    typed = boxes(people[0], url) | {"publication": "at_once", "public_summary": "山田さんに郵送しました。"}
+    assert "語（山田さん）は、名前ではない" in people[0].post(url, typed).text
 
 
 def joint_release():

@@ -37,7 +37,9 @@ def _figures():
     units = [unit for unit in UNITS if parse(f"1{unit}")[0].unit == unit]
     what = st.sampled_from(["", "発信履歴", "予約", "名簿"])
     certainty = st.sampled_from([one for one in Certainty if one != Certainty.UNKNOWN])
-    known = st.builds(Figure, st.integers(1, 999_999), st.sampled_from(units), what, certainty, st.booleans(), st.none())
+    known = st.builds(
+        Figure, st.integers(1, 999_999), st.sampled_from(units), what, certainty, st.booleans(), st.none()
+    )
     return known | st.builds(unknown, st.sampled_from(units), what)
 
 

@@ -174,9 +174,8 @@ class WordingForm(SummaryForm):
     def _ask_receivers(self) -> None:
         incident = self.incident
         if incident.channel in _MAILS:
-            self.fields[
-                "receivers"
-            ].help_text += "アドレスが見える状態で送信した場合は、空欄なら対象の人数を記載します。"
+            hint = "アドレスが見える状態で送信した場合は、空欄なら対象の人数を記載します。"
+            self.fields["receivers"].help_text += hint
             return
         total = total_persons(quantities_of(incident))
         is_countless = incident.recipient in (Recipient.NOBODY, Recipient.UNSPECIFIED)

@@ -36,6 +36,7 @@ from tests.safeguards import factories as safeguards
 
 ANSWERS = re.compile(r"(accept|approve|close|confirm|decide|plan|publish|register|reject|return|settle)_")
 NOT_IN_THE_TABLE = {
+    "it calls accept_incident and close_incident, which have theirs": "settle_incident",
     "its service notifies, in words or of persons that the row does not give": (
         "approve_access_change reject_access_change approve_copy return_copy approve_dispatch return_dispatch "
         "approve_renewal return_renewal decide_proposal reject_proposal return_minutes settle_minutes return_referral "

@@ -352,7 +352,7 @@ INCIDENTS = [
     Case("incidents.NewFactsToReview", timeline_entered, "office"),
     Case("incidents.IncidentsToClose", ready_to_close, "office"),
     Case("incidents.DraftsLeft", closed_with_a_draft, "office"),
-    Case("incidents.PublicationsToCorrect", publication_outdated, "office"),
+    Case("incidents.UpdatesOwed", publication_outdated, "office"),
     Case("incidents.MeasuresToDo", closed_with_a_measure, "clerk"),
     Case("incidents.PublicationsToDo", publication_decided, "office", press=["発表せずに公表日を登録"]),
     Case("incidents.HeldPublications", hold_ended, "office", typed={"publication_ground": REASON}),

@@ -47,10 +47,8 @@ def with_parts(rows: QuerySet[Incident]) -> QuerySet[Incident]:
     return rows.select_related("kind", "partner", "department").prefetch_related(shares, counts)
 
 
-# With their parts, `handled` (取扱数) and what they are about, of the registers.
-INCIDENTS = with_parts(Incident.objects.select_related("cause_code", "activity")).prefetch_related(
-    Prefetch("quantities", Quantity.objects.filter(is_removed=False, counted=Counted.HANDLED), to_attr="handled")
-)
+# With their parts and what they are about, of the registers.
+INCIDENTS = with_parts(Incident.objects.select_related("cause_code", "activity"))
 
 
 def find_incident(request: HttpRequest, action: str, pk: int) -> Incident:

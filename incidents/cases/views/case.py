@@ -29,7 +29,7 @@ from incidents.cases.views.measures import measures_panel
 from incidents.duties.standing import duties_of
 from incidents.duties.views.duties import duties_panel
 from incidents.duties.views.tellings import tellings_panel
-from incidents.models import Incident, IncidentStatus, ReleasePosting, Statement, StatementKind
+from incidents.models import Counted, Incident, IncidentStatus, ReleasePosting, Statement, StatementKind
 from incidents.models.quantities import count_words, total_persons
 from incidents.publication.publishing import policy_on
 from incidents.publication.views.publication import publication_panel
@@ -60,10 +60,17 @@ _TABS = {
     "spreads": "横展開",
     "history": "変更履歴",
 }
+
+
+def _counts_panel(request: HttpRequest, incident: Incident) -> dict[str, Any]:
+    handled = incident.quantities.filter(is_removed=False, counted=Counted.HANDLED)
+    return {"count_words": count_words(incident.counts), "handled": list(handled)}  # type: ignore[attr-defined]
+
+
 # What each panel of a tab shows beside the case itself: its part of the template's context.
 Panel = Callable[[HttpRequest, Incident], dict[str, Any]]
 PANELS: Mapping[str, Sequence[Panel]] = {
-    "facts": (characters_panel, measures_panel, lambda request, incident: {"links": linked(incident)}),
+    "facts": (_counts_panel, characters_panel, measures_panel, lambda request, incident: {"links": linked(incident)}),
     "duties": (duties_panel, publication_panel),
     "timeline": (timeline_panel,),
     "tellings": (tellings_panel,),
@@ -92,7 +99,6 @@ def case_context(request: HttpRequest, incident: Incident) -> dict[str, Any]:
     context: dict[str, Any] = {
         "incident": incident,
         "size": _size(incident),
-        "count_words": count_words(incident.counts),  # type: ignore[attr-defined]
         "may": may,
         "tab": tab,
         "tabs": [(label, tab_url(incident, key), key == tab) for key, label in tabs.items()],

@@ -11,5 +11,5 @@ _TEXTS = ("title", "summary", "cause", "actor_note", "data_items", "secondary_da
 
 def characters_panel(request: HttpRequest, incident: Any) -> dict[str, Any]:
     """`lost_characters`: those of the case that a CP932 file shows as 〓."""
-    rows = [*incident.shares, *incident.counts, *incident.handled]
+    rows = [*incident.shares, *incident.quantities.filter(is_removed=False)]
     return {"lost_characters": lost_in_cp932([*(getattr(incident, name) for name in _TEXTS), *map(str, rows)])}

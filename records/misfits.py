@@ -39,14 +39,13 @@ AUDITED_IN = {
 }
 # Of a record's proposal. A home that has not read them keeps its misfits when any proposal takes a step.
 _STEP_COLUMNS = ["proposal__status", "proposal__lock", "proposal__return_reason", "proposal__late_reason"]
-_HEARD = [*WAITING, Status.DECIDED, Status.REPORTED]  # the states in which a proposal can have conditions
 
 
 class RecordRule(Rule):
     """A rule about the records of one kind."""
 
     related = ["proposal__department__parent", "transferred_to__parent"]
-    columns: Sequence[str] = ["valid_from", "valid_to"]  # not the status, or each step would renew the homes
+    columns: Sequence[str] = ["valid_from", "valid_to"]
 
     def __init__(self, kind: RecordKind) -> None:
         self.kind, self.noun, self.model = kind, kind.short, kind.model
@@ -158,10 +157,10 @@ class ProposalsOfAbolished(Leftovers):
 
     code, noun, model, related = "abolished-proposal", "案件", Proposal, ["department__parent"]
     advice = "案件の取下げまたは記録票の修正が必要です。"
-    columns = ["status"]
+    columns = ["migrated_on"]
 
     def may_apply(self, row: Proposal, day: date) -> bool:
-        return row.status in UNDECIDED
+        return row.migrated_on is None
 
     def hanging_on(self, activities: Any, day: date) -> QuerySet:
         naming = Q()
@@ -419,10 +418,10 @@ class UnmetConditions(Rule):
 
     code, label, noun, model = "conditions", "条件が未対応", "案件", Proposal
     related = ["department__parent", "transferred_to__parent"]
-    columns = ["status"]
+    columns = ["conditions", "report_conditions"]
 
     def may_apply(self, row: Proposal, day: date) -> bool:
-        return row.status in _HEARD
+        return bool(row.conditions or row.report_conditions)
 
     def rows(self, day: date) -> QuerySet:
         goes_ahead = Q()
@@ -430,7 +429,7 @@ class UnmetConditions(Rule):
             sheets = kind.model.objects.filter(proposal=OuterRef("pk"), is_called_off=False)
             goes_ahead |= Q(Exists(sheets.exclude(status__in=[Status.WITHDRAWN, Status.REJECTED])))
         unmet = Proposal.objects.with_unmet_conditions()
-        return unmet.filter(goes_ahead, status__in=_HEARD)
+        return unmet.filter(goes_ahead, status__in=[*WAITING, Status.DECIDED, Status.REPORTED])
 
     def read(self, rows: Any) -> QuerySet:
         had_some = Proposal.history.filter(id=OuterRef("pk")).exclude(conditions="", report_conditions="")

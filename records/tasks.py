@@ -425,6 +425,7 @@ class Inspections(TaskSource):
     due = "due_on"
     calendar = Calendar("inspections", "委託先の実地検査", 130)
     is_computed, memo = True, code
+    kept_with = code  # only a write to an outsourcing renews it
     queryset = models.OutsourcingVersion.objects.all()
 
     def read(self, rows: QuerySet) -> list[Inspection]:

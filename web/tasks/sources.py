@@ -132,7 +132,7 @@ class TaskSource:
     # Keep what is read in `history.memo` under this name, for all who have the same roles and departments.
     # Only where the bench shows that the home needs it.
     memo = ""
-    kept_with = ""  # the module with whose sources the home keeps it, if the same writes change it as those
+    kept_with = ""  # the home keeps it with the sources of this name or module, if not with its own module's
     is_standing_in = False  # of the copy that words the tasks of a 課 without an account (`web.tasks.unattended`)
 
     def __init__(self, user: User, day: date, shared: dict[Any, Any], **options: Any) -> None:

@@ -165,7 +165,7 @@ WAITING = {
     "company_changed_after_inspection": (
         "records.OutsourcingVersion",
         companies,
-        ["見本封入株式会社", "否 1", "見本メーリング株式会社", ["見本運輸株式会社"]],
+        ["見本封入株式会社", "否 1", "見本メーリング株式会社", []],
     ),
     "merged_contract": ("records.OutsourcingVersion", merged_copy, BOTH_CHANGES),
     "merged_activity": ("registry.ActivityVersion", merged_copy, BOTH_CHANGES),
@@ -181,6 +181,15 @@ WAITING = {
     ),
     "held_upload": ("councils.MeetingPaper", gate_decision, [True, ""]),
     "published_workbook": ("assessments.Assessment", public_workbook, True),
+}
+# By version and case, where a release stored something else. 0.6.0 passed a subcontractor on to the next company.
+STORED_OTHERWISE = {
+    ("0.6.0", "company_changed_after_inspection"): [
+        "見本封入株式会社",
+        "否 1",
+        "見本メーリング株式会社",
+        ["見本運輸株式会社"],
+    ],
 }
 # What is typed, by a pattern of the field's label; an integer is a day, counted from today.
 TYPED = {
@@ -287,9 +296,10 @@ def signed_in(username):
     return client, user
 
 
-def look_at(name, key):
+def look_at(name, key, version):
     """Raises Stranded unless the case stands as it was left, and its page opens."""
     model, read, expected = WAITING[name]
+    expected = STORED_OTHERWISE.get((version, name), expected)
     rows = apps.get_model(model).objects.filter(pk=key)
     client, user = signed_in(ADMINISTRATOR if read is imported_user else OFFICE[0])
     found = (client.get(page_of(rows.get(), user), follow=True).status_code, read(rows))
@@ -343,13 +353,16 @@ def day_of_backup(recorded):
         yield
 
 
-def stranded(recorded):
+def stranded(recorded, version):
     """By its name, the pages of each case that cannot be finished."""
     found = {}
     with day_of_backup(recorded):
         for name, key in recorded["keys"].items():
             try:
-                (look_at if name in WAITING else finish)(name, key)
+                if name in WAITING:
+                    look_at(name, key, version)
+                else:
+                    finish(name, key)
             except Stranded as pages:
                 found[name] = str(pages)
     return found

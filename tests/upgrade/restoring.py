@@ -110,6 +110,7 @@ def restore(backup):
     after, figures = contents.tables(), StringIO()
     call_command("annual_report", 2021, "--format", "json", stdout=figures)
     cases = work_under_way(backup)
+    recorded = json.loads(contents_file(backup).read_text())
     with finishing.day_of_backup(cases) if cases else nullcontext():  # a later day brings tasks of its own
         news = first_round()
         outdated = outdated_copies()
@@ -117,12 +118,12 @@ def restore(backup):
         "said": said.getvalue(),
         "counts": contents.counts(before),
         "losses": list(losses(before, after, set(edited_in_the_trail(before, after)))),
-        "decrypted": contents.decrypted(json.loads(contents_file(backup).read_text())["decrypted"]),
+        "decrypted": contents.decrypted(recorded["decrypted"]),
         "pdfs": kept_pdfs.digests(),
         "figures": json.loads(figures.getvalue()),
         "news": news,
         "outdated": outdated,
-        "stranded": finishing.stranded(cases) if cases else {},  # from here on it writes
+        "stranded": finishing.stranded(cases, recorded["version"]) if cases else {},  # from here on it writes
         "exposed": exposed_uploads(),
     }
 

@@ -10,6 +10,8 @@ import re
 import sys
 from pathlib import Path
 
+from django_tasks.base import Task
+
 from tests.upgrade import sources
 
 
@@ -48,7 +50,7 @@ def dotted_paths(root):
 def accepts(function, parameters):
     """Whether `function` takes each call that one with these `parameters` took, and puts each value where it went."""
     old = inspect.signature(eval(f"lambda {parameters}: None")).parameters.values()
-    new = inspect.signature(function)
+    new = inspect.signature(function.func if isinstance(function, Task) else function)
     named = [one for one in old if one.kind not in (one.VAR_POSITIONAL, one.VAR_KEYWORD)]
     for given in (named, [one for one in named if one.default is one.empty]):
         for by_position in ({"POSITIONAL_ONLY"}, {"POSITIONAL_ONLY", "POSITIONAL_OR_KEYWORD"}):

@@ -3,7 +3,7 @@
 Proposals to be accepted count down to a meeting, so `councils.tasks` declares them.
 """
 
-from collections.abc import Collection, Iterator
+from collections.abc import Collection, Hashable, Iterator
 from dataclasses import dataclass, replace
 from datetime import date, timedelta
 from typing import Any
@@ -233,6 +233,7 @@ class Endings(TaskSource):
     """Records whose period ends soon. A department answers each of its own, and no list has them all."""
 
     kind: RecordKind
+    probe_days: int
     code, order = "ending", 150
     verb, button = "事業の継続を回答する", "回答"
     actions: tuple[str, ...] = ("answer_ending", "correct_record")
@@ -260,12 +261,12 @@ class Endings(TaskSource):
     def is_on(self) -> bool:
         return modules.is_on(self.kind.code)
 
-    def probe_settings(self) -> int:
+    def probe_options(self) -> dict[str, Hashable]:
         # Not `_within`: the memo of the tasks must see that one read the setting.
-        return self.shared("days of the probe", lambda: max(reminder_days(self.day)))
+        return {"probe_days": self.shared("days of the probe", lambda: max(reminder_days(self.day)))}
 
     def probe(self) -> QuerySet:
-        last = self.day + timedelta(days=self._within() + 1)
+        last = self.day + timedelta(days=self.probe_days + 1)
         return self.kind.model.objects.filter(valid_to__gt=self.day, valid_to__lte=last)
 
     def rows(self) -> QuerySet:

@@ -11,13 +11,12 @@ from web.tasks.registry import sources_for
 
 @pytest.mark.django_db
 @pytest.mark.quick
-def test_a_probe_that_reads_the_database_names_what_it_has_read():
+def test_building_a_probe_reads_nothing():
     municipality.current()
     day = timezone.localdate()
     reading = []
     for declared in sources_for(User(), day):
-        source = type(declared)(User(), day, {}, **declared.options)
+        source = type(declared)(User(), day, {}, **declared.options | declared.probe_options())
         if source.has_rows and statements(source.probe):
-            reading.append(source)
-    assert reading
-    assert [source.code for source in reading if source.probe_settings() is None] == []
+            reading.append(source.code)
+    assert reading == []

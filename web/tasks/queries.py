@@ -129,12 +129,12 @@ def open_by_module(sources: Iterable[TaskSource]) -> dict[str, list[TaskSource]]
 
 
 def _probe_of(source: TaskSource) -> QuerySet:
-    settings = (municipality.last_read(), source.probe_settings())
-    return _probe(type(source), tuple(source.options.items()), source.day, settings)
+    options = source.options | source.probe_options()
+    return _probe(type(source), tuple(options.items()), source.day, municipality.last_read())
 
 
 @lru_cache(maxsize=512)  # building a probe takes longer than asking it
-def _probe(kind: type[TaskSource], options: tuple[tuple[str, object], ...], day: date, settings: Hashable) -> QuerySet:
+def _probe(kind: type[TaskSource], options: tuple[tuple[str, object], ...], day: date, town: Hashable) -> QuerySet:
     return kind(User(), day, {}, **dict(options)).probe()
 
 

@@ -162,9 +162,9 @@ class TaskSource:
         """Rows without which nothing waits for anybody. Where `rows` is costly, simpler ones will do."""
         return self.rows()
 
-    def probe_settings(self) -> Hashable:
-        """Return the stored values that `probe` reads. Its queryset is kept for the day, unless they change."""
-        return None
+    def probe_options(self) -> dict[str, Hashable]:
+        """Return the stored values that `probe` gets as attributes. It reads none, since it is kept for the day."""
+        return {}
 
     def read(self, rows: QuerySet) -> Any:
         """`rows` in their order, with all that `task` and `dates` show."""

@@ -27,7 +27,8 @@ def _answers(condition: Q, row: Model) -> Iterator[bool | None]:
         if isinstance(child, Q):
             yield holds(child, row)
         elif isinstance(child, tuple):
-            yield _lookup_holds(*child, row)
+            lookup, wanted = child
+            yield _lookup_holds(lookup, wanted, row)
         else:
             yield None
 

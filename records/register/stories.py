@@ -2,7 +2,7 @@
 
 from datetime import date
 
-from django.db.models import Exists, OuterRef, Value
+from django.db.models import Exists, OuterRef, QuerySet, Value
 from django.utils import timezone
 
 from history.stories import Story
@@ -26,14 +26,14 @@ def visible_versions(user: User, kind: RecordKind, pk: int, day: date) -> dict[i
     identity = kind.model.objects.filter(pk=pk).values(kind.identity)
     proposal = rules.permitted(Proposal.objects.filter(pk=OuterRef("proposal")), user, "view_proposal")
     related = [name for name in kind.related if name != "replaces"]
-    rows = kind.model.objects.filter(**{f"{kind.identity}__in": identity})
+    rows: QuerySet = kind.model.objects.filter(**{f"{kind.identity}__in": identity})
     rows = rows.select_related("proposal__department__parent", *related).annotate(
         may_open_proposal=Exists(proposal), has_proposal_page=Value(modules.is_on("view_proposal"))
     )
     rows = rules.permitted(with_present_names(rows, kind, day), user, kind.view_page)
     versions = {version.pk: version for version in rows.order_by()}
     for version in versions.values():
-        if version.replaces_id in versions:
+        if version.replaces_id in versions:  # a join would select every column again
             version.replaces = versions[version.replaces_id]
     return versions
 

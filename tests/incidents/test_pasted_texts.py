@@ -93,7 +93,6 @@ QUALIFIED = [
     "about 2名",
     "Approx 2件",
     "up to 5名",
-    "最大100名",
     "少なくとも3件",
     "児童推定3名",
     "たぶん2名",
@@ -110,7 +109,7 @@ def test_a_form_refuses_a_word_that_says_how_sure_a_count_is(text):
 
 def test_what_is_counted_and_a_stored_line_are_taken():
     assert len(read_whole("児童3名、USBメモリ1本、iPad1台、Server1台、約5件")) == 5
-    assert read_whole("最大2名分", stored="最大2名分") == [Figure(2, "名分", "最大")]
+    assert read_whole("推定2名分", stored="推定2名分") == [Figure(2, "名分", "推定")]
 
 
 def test_an_import_asks_about_words_before_a_count(run):

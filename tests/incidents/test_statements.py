@@ -222,12 +222,8 @@ def test_a_notice_has_five_items_an_apology_and_whom_it_is_to(incident):
     with pytest.raises(checks.Incomplete, match="二次被害"):
         issued(statement)
     said = fold(text_of(content_of(issued(complete(statement)).file)))
-    assert (
-        said.index("対象となる皆様")
-        < said.index("お詫び申し上げます")
-        < said.index("1概要")
-        < said.index("7その他参考")
-    )
+    assert said.index("対象となる皆様") < said.index("お詫び申し上げます") < said.index("1概要") < said.index("問合せ")
+    assert "その他参考" not in said  # the incident has none
 
 
 def test_what_was_to_be_filled_in_stops_the_paper(incident):

@@ -130,12 +130,14 @@ def open_by_module(sources: Iterable[TaskSource]) -> dict[str, list[TaskSource]]
 
 def _probe_of(source: TaskSource) -> QuerySet:
     options = source.options | source.probe_options()
-    return _probe(type(source), tuple(options.items()), source.day, municipality.last_read())
+    kind: type = type(source)
+    return _probe(kind, tuple(options.items()), source.day, municipality.last_read())
 
 
 @lru_cache(maxsize=512)  # building a probe takes longer than asking it
-def _probe(kind: type[TaskSource], options: tuple[tuple[str, object], ...], day: date, town: Hashable) -> QuerySet:
-    return kind(User(), day, {}, **dict(options)).probe()
+def _probe(kind: type, options: tuple[tuple[str, object], ...], day: date, town: Hashable) -> QuerySet:
+    source: TaskSource = kind(User(), day, {}, **dict(options))
+    return source.probe()
 
 
 def find_own(sources: list[TaskSource], *, ahead: bool = False, key: Hashable = None) -> list[Found]:

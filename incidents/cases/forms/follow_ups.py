@@ -19,8 +19,8 @@ class FollowUpField(forms.ChoiceField):
             required=False,
             widget=forms.RadioSelect(attrs={"class": "boxes-v"}),
             help_text=help_text,
-            template_name="incidents/_follow_up.html",
         )
+        self.template_name = "incidents/_follow_up.html"
         self.follows = " ".join(follows)
         self.applies = False
 

@@ -34,7 +34,9 @@ LISTS: list[tuple[str, str, type[Model]]] = [
 COUNTED = [*((label, name) for label, name, _ in LISTS), ("事故", "incident_list")]  # measured in bench.incidents
 TO_ADMIN, TO_BARE_LIST, TO_FIRST_PAGE, TO_RECORD_PAGE = 0.9, 1.5, 1.3, 3.0
 TO_FILTERED_ADMIN = 1.2
-MOST_ON_A_LIST, MOST_ON_A_PAGE, MOST_ON_THE_DASHBOARD = 7, 16, 12
+MOST_ON_A_LIST = 7
+MOST_ON_A_PAGE = 16
+MOST_ON_THE_DASHBOARD = 12
 
 
 def list_lines(ward: BenchWard) -> Iterator[Line]:

@@ -182,4 +182,4 @@ def _kept(result: Any, read: set[tuple[str, str]], last: Position | None, ignori
 
 @cache
 def _tracked_tables() -> set[str]:
-    return {one._meta.db_table for model in chain.tables().values() for one in (model, model.instance_type)}
+    return {model._meta.db_table for history in chain.tables().values() for model in (history, history.instance_type)}

@@ -14,7 +14,7 @@ from records.sheets.kinds import RecordKind, kind_of
 
 
 def story(user: User, record: RecordVersion) -> Story:
-    """Of the versions that `user` may see."""
+    """Return the history of the versions that `user` may see."""
     return Story(visible_versions(user, kind_of(record), record.pk, timezone.localdate()).values())
 
 

@@ -152,7 +152,7 @@ def marks(user: User, row: Any, day: date, parts: Sequence[Any] | None = None) -
             keys = list(shown.order_by().values_list("pk", flat=True))
             if keys:
                 asked.append((rule, rule.model.objects.filter(pk__in=keys)))
-    return [_mark(user, one, model) for one in find(asked, day, user) if one.is_visible]
+    return [_mark(user, misfit, model) for misfit in find(asked, day, user) if misfit.is_visible]
 
 
 def _may_concern(rule: Rule, row: Any, parts: Sequence[Any] | None, day: date) -> bool:
@@ -166,7 +166,7 @@ def _may_concern(rule: Rule, row: Any, parts: Sequence[Any] | None, day: date) -
 def _mark(user: User, misfit: Misfit, model: Any) -> Mark:
     is_own = misfit.rule.pages()[model] == misfit.rule.case_field
     remedies = misfit.remedies if is_own and misfit.dismissal is None else ()
-    allowed = [one for one in remedies if permissions.allowed(user, [one.action], one.row)]
+    allowed = [remedy for remedy in remedies if permissions.allowed(user, [remedy.action], remedy.row)]
     action = "undo_dismissal" if misfit.dismissal else "dismiss_misfit"
     may_dismiss = not misfit.is_blocking and bool(permissions.allowed(user, [action], misfit.row))
     return Mark(misfit, is_own, allowed, may_dismiss)

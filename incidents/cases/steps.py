@@ -30,7 +30,7 @@ from incidents.models import (
     StatementKind,
     StatementStatus,
 )
-from incidents.plain.conditions import looks_plain
+from incidents.plain.conditions import is_plain, looks_plain
 from incidents.publication import publishing
 from incidents.publication.services.publishing import is_published
 from incidents.publication.steps import batch_wait, hold_step, hold_url
@@ -74,6 +74,8 @@ class Progress:
             return [*sent, *self._follow_ups(), *self._updates(Audience.PERSONS, Audience.PRESS)]
         if self._awaits_the_office:
             return self._while_plain()
+        if "accept_incident" in self.may and is_plain(self.incident, self.duties):
+            return self._plain_or_ordinary()
         publication = self._publication()
         closing = self._closing()
         if self._is_closed and not closing.done:  # what the law asks for needs the reopening, so that leads
@@ -111,6 +113,15 @@ class Progress:
         note = "報告の内容では、個人情報保護委員会への報告は不要です。"
         additions = [replace(step, optional=True) for step in self._of_the_department()]
         return [Step("受付", note=note, wait=wait), *additions]
+
+    def _plain_or_ordinary(self) -> list[Step]:
+        """The one page leads. Accepting by itself begins the ordinary way."""
+        settle = Button("確認して終了", self._url("settle_incident"))
+        ordinary = "直ちに公表する場合や通知文を出す場合は、受付をして通常の手順で進めます。"
+        return [
+            Step("確認と終了", note="報告の内容では、いずれの号にも該当しません。", button=settle),
+            replace(self._acceptance(), optional=True, note=ordinary),
+        ]
 
     def _url(self, action: str) -> str:
         return reverse(action, args=[self.incident.pk])
@@ -152,7 +163,7 @@ class Progress:
         button = self._button("受付", "accept_incident", post=True)
         if button is None:
             return Step("受付", note=localize("情報公開課の受付を待っています。"))
-        return Step("受付", note=note, button=button, links=self._short_way)
+        return Step("受付", note=note, button=button)
 
     @property
     def _short_way(self) -> list[Link]:

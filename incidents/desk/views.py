@@ -205,5 +205,10 @@ def _sheet(row: Statement) -> str:
 def _held(steps: list[Step]) -> Iterator[Step]:
     """While a paper waits for its approval, what would change its facts is not led to."""
     for step in steps:
-        is_held = step.button and step.is_open and Route.of(step.button.url).name in _CHANGING
-        yield replace(step, optional=True, note=step.note + _HELD) if is_held else step
+        route = Route.of(step.button.url).name if step.button and step.is_open else ""
+        if route in _CHANGING:
+            yield replace(step, optional=True, note=step.note + _HELD)
+        elif route == "close_incident":
+            yield replace(step, optional=True, note="決裁待ちの書類を発出してから終了します。")
+        else:
+            yield step

@@ -6,18 +6,19 @@ from typing import Any
 from django import forms
 from django.utils import timezone
 
-from common.validators import long_text
+from common.validators import long_text, reason_text
 from incidents.cases.forms.measures import CloseIncidentForm
 from incidents.models import Incident
 from incidents.plain.services import way_by_policy
 from incidents.publication import wording
+from incidents.publication.polite_style import CAUSE, polite
 from incidents.publication.publishing import names_told, public_texts
 from printing.prose.cleaning import clean
 from web.forms import text_box
 
 
 class SettleIncidentForm(CloseIncidentForm):
-    """The public sentence, and the measures where the department has named none."""
+    """The public sentences, and the measures where the department has named none."""
 
     def __init__(self, *args: Any, incident: Incident, **kwargs: Any) -> None:
         super().__init__(*args, incident=incident, **kwargs)
@@ -30,11 +31,13 @@ class SettleIncidentForm(CloseIncidentForm):
         self.fields["publication"] = forms.CharField(widget=forms.HiddenInput, required=False)
         self.fields["public_summary"] = text_box(
             "公表する内容",
-            3,
+            2,
             validators=[long_text],
-            help_text="何があったかを、です・ます体で入力します。氏名は入力しません。",
+            help_text="「書類」は、具体的な名称（口座振替の通知など）に改めてください。氏名は入力しません。",
         )
+        self.fields["cause"] = text_box("原因", 2, validators=[reason_text])
         worded = copy(incident)
+        worded.cause = self["cause"].value() or ""
         worded.public_summary = self["public_summary"].value() or ""
         if names := names_told(public_texts(worded)):
             label = f"学校名・個人名と思われる語（{'、'.join(names)}）は、名前ではないことを確認した"
@@ -44,6 +47,7 @@ class SettleIncidentForm(CloseIncidentForm):
     def of(cls, incident: Incident) -> dict[str, Any]:
         return {
             "lock": incident.lock,
+            "cause": polite(incident.cause, CAUSE),
             "publication": way_by_policy(timezone.localdate()),
             "public_summary": incident.public_summary or _proposed_summary(incident),
         }

@@ -44,6 +44,7 @@ def settle_incident(
     lock: int,
     on: date,
     actor: Actor,
+    cause: str = "",
     names_checked: bool = False,
     measures: str = "",
     due_on: date | None = None,
@@ -51,7 +52,8 @@ def settle_incident(
 ) -> Incident:
     """Take each step of the ordinary way, with every head answered 非該当.
 
-    `publication` is the way that the user was shown. The last three arguments are those of `close_incident`.
+    `publication` is the way that the user was shown, and `cause` a rewording of the department's.
+    The last three arguments are those of `close_incident`.
     Raises NotPlain, OtherPolicy, StaleEdit, NamesStaff and LooksLikeName.
     """
     incident = locked(incident, actor, "settle_incident")
@@ -60,6 +62,8 @@ def settle_incident(
     if publication != way_by_policy(on):
         raise OtherPolicy
     incident = settle_duties(incident, facts={}, replies={}, lock=lock, on=on, actor=actor)
+    if cause and cause != incident.cause:
+        incident = incident.store_as(actor, action="edit_incident", cause=cause)
     if incident.status == IncidentStatus.REPORTED:
         incident = accept_incident(incident, actor=actor)
     if publication:

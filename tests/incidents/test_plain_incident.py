@@ -62,11 +62,12 @@ def test_one_press_accepts_judges_and_closes_with_the_words_that_were_shown():
     shown = office.text
     assert "いずれの号にも非該当" in shown
     assert "まとめて公表" in shown
-    assert office.page.root.xpath("//main//form//*[@name and not(@type='hidden')]/@name") == ["public_summary"]
+    assert office.page.root.xpath("//main//form//*[@name and not(@type='hidden')]/@name") == ["public_summary", "cause"]
     office.click(PRESS)
     incident = Incident.objects.get()
     assert (incident.status, incident.publication, incident.public_summary) == ("closed", "batch", SENTENCE)
     assert incident.receipt_number
+    assert incident.cause == "封入時の確認不足によるものです。"
     assert duties_of(incident, TODAY).is_free
     assert [words for words in present_facts(incident).values() if words not in shown] == ["区直営"]
 
@@ -77,6 +78,14 @@ def test_the_home_and_the_desk_lead_there():
     url = reverse("settle_incident", args=[incident.pk])
     for page in (reverse("home"), incident.get_absolute_url()):
         assert f'href="{url}' in office.client.get(page).text
+
+
+def test_the_desk_leads_there_and_keeps_the_ordinary_way():
+    office = DeskUser(officer_with_policy()).visit(plain())
+    assert office.present_step == "確認と終了"
+    assert "速報" not in office.text
+    office.click("受付")
+    assert office.present_step == "報告義務の判定"
 
 
 def test_the_department_only_waits():

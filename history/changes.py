@@ -132,7 +132,9 @@ def joined(parts: list[Entry]) -> Entry:
         for change in part.changes:
             told.setdefault(change, []).append(part.subject)
     changes = [
-        change if set(where) == set(subjects) else replace(change, label=f"{'、'.join(where)}　{change.label}")
+        change
+        if set(where) == set(subjects)
+        else replace(change, label=f"{'、'.join(dict.fromkeys(where))}　{change.label}")
         for change, where in told.items()
     ]
     reason = next((part.reason for part in parts if part.typed_reason), parts[0].reason)

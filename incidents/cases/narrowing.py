@@ -27,7 +27,7 @@ from search.words import understand
 
 UNKNOWN = "unknown"  # no month, no cause
 TO_REPORT, TO_FINISH = "report", "finish"  # what the first page counts
-_TO_DO = {TO_REPORT: "報告の期限がある事故", TO_FINISH: "終了していない事故"}
+_TO_DO = {TO_REPORT: "判定・報告・通知が必要な事故", TO_FINISH: "終了していない事故"}
 _MONTH = re.compile(r"(19|20)\d\d-(0[1-9]|1[0-2])")
 _YEAR = re.compile(r"(19|20)\d\d")
 _TOLD = re.compile(rf"(19|20)\d\d(-({'|'.join(Law.values)}))?")

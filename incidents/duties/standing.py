@@ -12,7 +12,7 @@ from django.db.models import Exists, OuterRef, Q, QuerySet, Subquery
 
 from common.leaks import BY_CODE, GUIDELINE, HEADS, NOTICE_ARTICLES, Head, Law, clocks
 from common.repeated_reads import read_once
-from common.wareki import format_date
+from common.wareki import format_date, month_day
 from dispatches.models import Dispatch, Status
 from incidents.duties.asking import Answer, Asked, Knowing, LawPart, Question, is_my_number_leak, knowing, part_of
 from incidents.duties.clocks import Deadline, deadlines, reference
@@ -60,11 +60,18 @@ class PersonsNotice:
     unexcused: Sequence[str]
     groups: Groups
     is_exemption_outgrown: bool = False
+    last_told_on: date | None = None
 
     @property
     def is_open(self) -> bool:
         """Whether somebody is still owed it."""
         return bool(self.articles) and not self.groups.is_met
+
+    @property
+    def days_words(self) -> str:
+        """Return the first and the last day on which somebody was told."""
+        days = dict.fromkeys(filter(None, [self.issued_on, self.last_told_on]))
+        return "～".join(map(month_day, days))
 
     @property
     def is_partly_given(self) -> bool:
@@ -419,7 +426,7 @@ def _notice(
     laws: Sequence[Law], entries: list[Entry], decisions: Sequence[Exemption], now: Coverage, read: Asked
 ) -> PersonsNotice:
     """What became of the notice that `laws` ask for. 不開示情報 excuses that of 法第68条 alone."""
-    first = min((on for on, _, named in entries if named.reach != Reach.UNDELIVERED), default=None)
+    days = [on for on, _, named in entries if named.reach != Reach.UNDELIVERED]
     last = decisions[-1] if decisions else Exemption("", "", None, None, now)
     ground = last.ground
     persons = persons_of(read.quantities)
@@ -437,7 +444,8 @@ def _notice(
     in_order = [named for *_, named in sorted(entries, key=lambda entry: entry[:2])]
     return PersonsNotice(
         articles=[NOTICE_ARTICLES[law] for law in laws],
-        issued_on=first,
+        issued_on=min(days, default=None),
+        last_told_on=max(days, default=None),
         exemption=str(NoticeExemption(ground).label) if ground else "",
         measure=last.measure,
         unexcused=unexcused,

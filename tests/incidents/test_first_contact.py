@@ -4,8 +4,10 @@ import pytest
 from django.urls import reverse
 from django.utils import timezone
 
+from common.wareki import parse
 from history.writing import SYSTEM
 from incidents.cases.services.reporting import accept_incident
+from incidents.duties.services.tellings import edit_tellings
 from incidents.duties.standing import duties_of
 from incidents.models import Audience, DutyReply, Incident, Means, Reach, Recovery
 from organization.models import Role
@@ -59,6 +61,9 @@ def test_a_person_who_was_left_out_of_a_voluntary_notice_is_named_at_the_closing
     assert "未通知1人" in office.get(reverse("close_incident", args=[incident.pk])).text
     assert "未通知の本人" not in office.get(incident.get_absolute_url(), {"tab": "tellings"}).text
     assert not duties_of(incident, timezone.localdate()).open_points
+    call = {"audience": "persons", "means": "phone", "told_on": parse("R6.5.17"), "persons": 1}
+    edit_tellings(incident, values=call, on=timezone.localdate(), actor=SYSTEM)
+    assert duties_of(incident, timezone.localdate()).notice.days_words == "5月10日（金）～5月17日（金）"
 
 
 def test_details_that_the_page_has_hidden_again_store_no_telling():

@@ -309,9 +309,7 @@ class Progress:
             return voluntary_notice_step(notice, links)
         if notice.issued_on and not notice.is_open:
             sent = self._sent(title, notice.issued_on, [StatementKind.NOTICE])
-            letters = [row.sent_on for row in self._papers(StatementStatus.ISSUED, [StatementKind.NOTICE], "")]
-            days = "、".join(map(month_day, sorted({notice.issued_on, *filter(None, letters)})))
-            note = f"{days}通知。{notice.remainder}{notice.exemption}"
+            note = f"{notice.days_words}通知。{notice.remainder}{notice.exemption}"
             return replace(sent, note=note, links=[*sent.links, *links])
         if not notice.articles:
             is_left_to_us = self.duties.guideline_report and not self.duties.unsettled and not self._is_closed

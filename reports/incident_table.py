@@ -33,7 +33,7 @@ def data_of(row: Mapping[str, Any]) -> dict[str, Any]:
 
 def _quantities(row: Mapping[str, Any]) -> list[dict[str, Any]]:
     """A table that an earlier release issued holds its figures only in words."""
-    return [dict(one) for one in row.get("quantities") or map(_quantity, row["figures"])]
+    return [dict(figure) for figure in row.get("quantities") or map(_quantity, row["figures"])]
 
 
 def month_in(day: PartialDate) -> str:

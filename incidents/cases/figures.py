@@ -111,7 +111,8 @@ def _read_line(line: str, unit: str) -> Read[list[Figure]]:
         bound = f"{band.lowest}{band.unit}以上"
     else:
         bound = f"最大{band.highest}{band.unit}" if band.highest else f"{band.unit}数不明"
-    return Read(_figures(bound, unit), joined(before, bare * (band.highest is not None), note))
+    unused = "" if band.highest is None else bare
+    return Read(_figures(bound, unit), joined(before, unused, note))
 
 
 def unknown(unit: str = "件", of_what: str = "") -> Figure:

@@ -237,7 +237,7 @@ def _by_unit(quantities: Iterable[Quantity]) -> dict[str, list[Quantity]]:
     """Group the rows of any number of incidents, without their breakdowns."""
     rows = list(quantities)
     if len(counted := {row.counted for row in rows}) > 1:
-        raise MixedUnits(Counted(one).label for one in counted)
+        raise MixedUnits(Counted(code).label for code in counted)
     by_incident: dict[int | None, list[Quantity]] = {}
     for row in rows:
         by_incident.setdefault(row.incident_id, []).append(row)

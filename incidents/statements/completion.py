@@ -279,8 +279,9 @@ def measure_lines(text: str) -> list[str]:
 def unlisted_measures(sections: Iterable[StatementSection]) -> list[str]:
     """Lines typed among a paper's measures that its incidents do not hold. Only a person can tell a rewording."""
     found = []
-    for row in (one for one in sections if not (one.is_removed or one.follow_up_on)):
-        if row.key.partition("-")[0] not in MEASURES:  # a joint release numbers its sections
+    for row in sections:
+        is_measures = row.key.partition("-")[0] in MEASURES  # a joint release numbers its sections
+        if row.is_removed or row.follow_up_on or not is_measures:
             continue
         if typed := [line for line in measure_lines(row.text) if line not in measure_lines(row.drafted)]:
             known = {letters(one.text) for one in Measure.objects.filter(incident__in=incidents_of(row.statement))}

@@ -33,7 +33,7 @@ from incidents.models import (
 )
 from incidents.publication.publishing import PUBLISHING, names_in
 from incidents.publication.services.publishing import is_published
-from incidents.statements.checks import has_letterhead, sections_to_edit
+from incidents.statements.checks import has_letterhead, sections_to_edit, wording_of
 from incidents.statements.completeness import UNHEADED, is_named_gap, missing_parts, states_a_fact
 from incidents.statements.completion import (
     COLUMNS,
@@ -364,6 +364,8 @@ class CompleteStatementForm(ItemsForm, CountForm, OpenItemsForm):
             hint = f"{_FACT_HELP.get(section.key) or _HELP.get(section.key, '')}"
             is_public = section.key in ("cause", "persons") and is_published(self.statement.incident)
             hint += "公表内容の訂正が必要になります。" if is_public else ""
+        if section.key == "other" and wording_of(self.statement).get("omits_no_remarks"):
+            hint += "「なし」の場合、この項目は印刷しません。"
         if is_fact and section.key == "secondary_damage":
             self.fields["secondary_damage"] = forms.ChoiceField(
                 label="二次被害", choices=SecondaryDamage, required=False, widget=forms.RadioSelect

@@ -68,7 +68,8 @@ def answer_duties(
         if row.pk and (row.reply, row.reason) == (reply, reason) and code not in asked_again:
             continue
         row.reply, row.reason, row.answered_on, row.suggested = reply, reason, on, suggested[code]
-        row.judged_items, row.judged_additions = incident.data_items, incident.item_additions
+        row.judged_items = incident.data_items
+        row.judged_additions = incident.item_additions
         row.store_as(actor, action="answer_duties")
     return incident.save_as(actor, action="answer_duties")
 

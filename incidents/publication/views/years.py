@@ -41,7 +41,7 @@ def incident_year(request: HttpRequest) -> HttpResponse:
     formers = issues[1:] if table.printed else issues
     former = next((one for one in formers if str(one.history_id) == request.GET.get("issue")), None)
     told = former.printed if former else table.printed or now
-    units = list(yearly.totals_told(one for line in lines for one in line.quantities))
+    units = list(yearly.totals_told(count for line in lines for count in line.quantities))
     context = {
         "table": table,
         "label": fiscal_year.label(year),

@@ -111,7 +111,7 @@ class Progress:
     def _while_plain(self) -> list[Step]:
         wait = Wait(localize("情報公開課の確認を待っています"))
         note = "報告の内容では、個人情報保護委員会への報告は不要です。"
-        additions = [replace(step, optional=True) for step in self._of_the_department()]
+        additions = [replace(step, title=f"{step.title}（任意）", optional=True) for step in self._of_the_department()]
         return [Step("受付", note=note, wait=wait), *additions]
 
     def _plain_or_ordinary(self) -> list[Step]:

@@ -22,20 +22,22 @@ class SettleIncidentForm(CloseIncidentForm):
 
     def __init__(self, *args: Any, incident: Incident, **kwargs: Any) -> None:
         super().__init__(*args, incident=incident, **kwargs)
-        self.closing_names = list(self.fields)
         for name in self.fields.keys() & {"measures", "reason"}:
             self.fields[name].widget.attrs["rows"] = 2
         if "due_on" in self.fields:
             self.fields["due_on"].help_text = ""
+            self.optional_notes = self.optional_notes | {"due_on": ""}
         self.fields["lock"] = forms.IntegerField(widget=forms.HiddenInput)
         self.fields["publication"] = forms.CharField(widget=forms.HiddenInput, required=False)
         self.fields["public_summary"] = text_box(
             "公表する内容",
             2,
             validators=[long_text],
-            help_text="「書類」は、具体的な名称（口座振替の通知など）に改めてください。氏名は入力しません。",
+            help_text="「書類」は、具体的な名称（口座振替の通知など）に改めます。氏名は入力しません。",
         )
         self.fields["cause"] = text_box("原因", 2, validators=[reason_text])
+        if polite(incident.cause, CAUSE) != incident.cause:
+            self.fields["cause"].help_text = "所管課の文を、です・ます体にした案です。事故の原因として保存します。"
         worded = copy(incident)
         worded.cause = self["cause"].value() or ""
         worded.public_summary = self["public_summary"].value() or ""
@@ -51,9 +53,6 @@ class SettleIncidentForm(CloseIncidentForm):
             "publication": way_by_policy(timezone.localdate()),
             "public_summary": incident.public_summary or _proposed_summary(incident),
         }
-
-    def closing_fields(self) -> list[forms.BoundField]:
-        return [self[name] for name in self.closing_names]
 
     def clean_public_summary(self) -> str:
         return clean(self.cleaned_data["public_summary"])

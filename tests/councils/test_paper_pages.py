@@ -306,11 +306,11 @@ def test_the_list_of_papers_asks_the_same_however_many_there_are(secretary, meet
     for number in range(2):
         add_paper(told(meeting, f"報告{number}"), title=f"報告{number}", text="本文", actor=SYSTEM)
     secretary.get(page("meeting_papers", meeting))
-    with django_assert_num_queries(14):
+    with django_assert_num_queries(13):
         secretary.get(page("meeting_papers", meeting))
     for number in range(2, 5):
         add_paper(told(meeting, f"報告{number}"), title=f"報告{number}", text="本文", actor=SYSTEM)
-    with django_assert_num_queries(14):
+    with django_assert_num_queries(13):
         secretary.get(page("meeting_papers", meeting))
 
 

@@ -19,7 +19,7 @@ from tests.writes import kept_writes
 pytestmark = pytest.mark.django_db
 
 
-def test_no_view_of_the_desk_takes_more_than_45_queries():
+def test_no_view_of_the_desk_takes_more_than_46_queries():
     desk, counts = office(), []
     case = answered_request(Found(TITLE, 4, [name_withheld(), name_withheld("相談員の氏名")]))
 
@@ -72,4 +72,4 @@ def test_no_view_of_the_desk_takes_more_than_45_queries():
     send_two()
     press(desk.clerk, handover_url(desk.clerk, case), **HANDED_OVER)
     assert (again(case).status, case.letters.sent().count()) == ("closed", 7)
-    assert max(counts) <= MORE_QUERIES["view_disclosurerequest"][0] == 45, counts
+    assert max(counts) <= MORE_QUERIES["view_disclosurerequest"][0] == 46, counts

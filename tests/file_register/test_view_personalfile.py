@@ -167,4 +167,4 @@ def test_asks_the_same_statements_however_many_versions_and_counts(ward):
         version = changed_file(version, date(year, 4, 1), scope=f"{year}年の範囲")
         counted(version, "1,000人", date(year, 4, 1))
     assert len(set(figures)) == 1
-    assert figures[0] <= 10
+    assert figures[0] <= 18  # a plain query for each of its misfit rules

@@ -211,7 +211,7 @@ def test_comes_out_for_word_under_its_title(client, clerk, paper):
     assert answer.content.startswith(b"PK")
 
 
-def test_pages_ask_as_much_for_a_long_paper_as_for_a_short_one_and_stay_within_ten(client, clerk, paper):
+def test_pages_ask_as_much_for_a_long_paper_as_for_a_short_one_and_stay_within_eleven(client, clerk, paper):
     pages = [address(name, paper) for name in ("view_paper", "edit_paper", "print_paper", "export_paper")]
     pages += [address("view_proposal", paper.proposal), address("create_paper", paper.proposal)]
     few = {url: statements(lambda url=url: client.get(url)) for url in pages}

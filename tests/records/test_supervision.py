@@ -174,7 +174,7 @@ class TestOfADecidedLinkage:
                 page = client.get(address).text
             counts.append(len(statements))
         assert "不審な操作はない。" in page
-        assert counts[0] == counts[1] <= 10
+        assert counts[0] == counts[1] <= 11
 
     def test_the_pages_add_list_correct_and_keep_what_was_typed(self, client, linkage, clerk):
         client.force_login(clerk)

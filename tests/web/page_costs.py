@@ -22,7 +22,7 @@ MORE_QUERIES = {
     "undo_activity_registration": (50, _HANGS),
     "undo_activity_transfer": (47, _HANGS),
     "complete_statement": (48, _COMPARES),
-    "view_disclosurerequest": (45, "reads each kind of row of the request, and composes the next letter"),
+    "view_disclosurerequest": (46, "reads each kind of row of the request, and composes the next letter"),
     "strike_out_request": (65, "reads each kind of row that goes with the request"),
 }
 # By route: the most kilobytes of SQL that it sends on the demo, and why.

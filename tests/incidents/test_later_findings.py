@@ -123,12 +123,12 @@ def test_a_paper_with_its_approver_is_a_wait_and_a_prompt_report_can_still_go_fi
     assert Statement.objects.get().issued_on == TODAY
 
 
-def test_the_finished_notice_gives_each_day_and_that_of_the_linked_letter(officer):
+def test_the_finished_notice_gives_its_first_and_last_day_and_that_of_the_linked_letter(officer):
     incident = leak()
     for day in (EARLIER, TODAY):
         sent(incident, LETTER, day)
     text = DeskUser(officer).visit(incident).text
-    assert f"{month_day(EARLIER)}、{month_day(TODAY)}通知" in text
+    assert f"{month_day(EARLIER)}～{month_day(TODAY)}通知" in text
     assert f"発出した通知文（{month_day(TODAY)}送付）" in text
 
 

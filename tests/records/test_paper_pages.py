@@ -28,7 +28,7 @@ TYPED = {
     "lock": 1,
     **{f"text_{key}": text for key, text in TEXTS.items()},
 }
-STATEMENTS = 10
+STATEMENTS = 11
 
 
 _rows, paper = shared(paper_with_layouts)

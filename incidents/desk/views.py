@@ -209,6 +209,6 @@ def _held(steps: list[Step]) -> Iterator[Step]:
         if route in _CHANGING:
             yield replace(step, optional=True, note=step.note + _HELD)
         elif route == "close_incident":
-            yield replace(step, optional=True, note=f"決裁待ちの書類を発出してから終了します。{step.note}")
+            yield replace(step, optional=True, note="決裁待ちの書類を発出してから終了します。")
         else:
             yield step

@@ -223,7 +223,9 @@ def test_closing_names_a_paper_that_has_not_left(people):
     incident.store_as(SYSTEM, action="decide_publication", publication="withheld", publication_ground="理由")
     report = complete(drafted(incident, day=TODAY))
     send(office, opened(office, incident, f"?paper={report.pk}"), "決裁依頼")
-    assert f"{report.get_kind_display()}の発出（" in words(opened(office, incident))
+    assert "決裁待ちの書類を発出してから終了します。" in words(opened(office, incident))
+    closing = html.fromstring(office.get(reverse("close_incident", args=[incident.pk])).text)
+    assert f"{report.get_kind_display()}の発出（" in words(closing)
 
 
 def test_a_second_paper_is_written_under_a_warning_and_the_head_is_led_from_one_to_the_next(people):

@@ -69,7 +69,9 @@ class Incidents(TaskSource):
 class ReportsOwed(TaskSource):
     """Incidents in which a report, a judgement or a notice is owed."""
 
-    code, title, order = "incident_clocks", "判定・報告・通知が必要な事故", 10
+    code = "incident_clocks"
+    title = "判定・報告・通知が必要な事故"
+    order = 10
     button, is_legal, assumed_days = "対応", True, 0
     actions, roles = ("answer_duties", "reopen_incident", "draft_statement"), [Role.OFFICE]
     counted_in, list_url = "incident_list", reverse_lazy("incident_list", query={"todo": TO_REPORT})

@@ -12,7 +12,7 @@ from history.writing import SYSTEM
 from incidents.audiences import conversion
 from incidents.models import CauseCode, Incident, IncidentKind, IncidentStatus, Measure, YearlyTable
 from incidents.publication import corrections, publishing, sheets, wording
-from incidents.statements import rewording
+from incidents.statements import wording_baselines
 
 ATTACK_KINDS = [{"name": name, "is_attack": True} for name in ("不正アクセス", "ランサムウェア")]
 ATTACK_CAUSES = [{"name": name} for name in ("不正アクセス（脆弱性・認証情報の悪用）", "ランサムウェア等への感染")]
@@ -28,7 +28,7 @@ def after_migrate(using: str, **kwargs: object) -> None:
         _make_notes_private()
         _add_substitute_tasks()
         _add_publication_tasks()
-        rewording.adopt_wording()
+        wording_baselines.adopt_wording()
     except WrongKeys:  # a restore is rehearsed without the municipality's keys
         logging.getLogger(__name__).warning("鍵が合わないため、事故の種別と記録は更新していません。")
 

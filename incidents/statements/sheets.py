@@ -60,7 +60,7 @@ def context(values: Mapping[str, Any], layout: Mapping[str, Any], baseline: obje
     dated = format_date(day, wording["date"]) if day else ""
     given = [one for one in values.get("sections", ()) if one["text"].strip() or wording["keeps_empty"]]
     if wording.get("omits_no_remarks"):
-        given = [one for one in given if (one["key"], one["text"].strip()) != ("other", "なし")]
+        given = [section for section in given if (section["key"], section["text"].strip()) != ("other", "なし")]
     heads = [one for one in given if one["style"] == Style.HEAD]
     top = phrases["top"].replace("{date}", dated)
     found = {

@@ -219,9 +219,10 @@ def word_incident(
     for event in incident.events.in_use():
         if lines and event.pk in lines:
             event.store_as(actor, action="word_incident", public_text=lines[event.pk], is_worded=True)
-    for telling in incident.tellings.in_use() if tellings else ():
-        if tellings and tellings.get(telling.pk, telling.public_text) != telling.public_text:
-            telling.store_as(actor, action="word_incident", public_text=tellings[telling.pk])
+    if tellings:
+        for telling in incident.tellings.in_use().filter(pk__in=tellings):
+            if tellings[telling.pk] != telling.public_text:
+                telling.store_as(actor, action="word_incident", public_text=tellings[telling.pk])
     if contact != incident.contact and "telephone" not in (facts or {}):  # a program's contact has its number in it
         incident.telephone = ""
     before = present_facts(incident)

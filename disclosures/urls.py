@@ -145,6 +145,7 @@ urlpatterns += in_menu(
     path("<int:pk>/appeals/inaction/", appeals.FileInactionAppealView.as_view(), name="file_inaction_appeal"),
     path("<int:pk>/appeals/<int:row>/join/", appeals.JoinAppealView.as_view(), name="join_appeal"),
     path("<int:pk>/parties/<int:row>/address/", afterwards.PartyAddressView.as_view(), name="edit_party_address"),
+    path("<int:pk>/parties/<int:row>/agent/", appeals.PartyAgentView.as_view(), name="edit_party_agent"),
     path("<int:pk>/parties/<int:row>/notify/", appeals.NotifyPartyView.as_view(), name="notify_party"),
     path("<int:pk>/parties/<int:row>/remove/", appeals.RemoveParticipantView.as_view(), name="remove_participant"),
     path("<int:pk>/appeals/<int:row>/consult/", appeals.ConsultAppealView.as_view(), name="consult_appeal"),

@@ -52,6 +52,15 @@ Rows = TypeVar("Rows", bound=QuerySet)
 
 _DESKS = {Scope.COUNCIL_PAPERS: "council", Scope.AUDIT_PAPERS: "audit"}  # dispatches.kinds
 
+# The scopes that no department narrows, each with the model's method that gives its rows.
+_CONDITIONS = {
+    Scope.ONCE_SUBMITTED: "once_submitted",
+    Scope.TECHNICAL: "put_to_it",
+    Scope.SUPPLEMENT: "supplements",
+    Scope.DEFERRED: "deferred",
+    Scope.REDECIDED: "being_redecided",
+}
+
 
 class NotPermitted(DomainError):
     """権限なし: the role, the department or the present state refuses the action."""
@@ -262,6 +271,8 @@ def _condition(grant: Grant, actor: Actor, departments: Iterable[int], model: ty
     if grant.scope is Scope.UNSTAFFED:
         departments = unstaffed(SECTION_STAFF, timezone.localdate())
     rows = model.belonging_to(actor) if grant.scope is Scope.MINE else _scope(grant.scope, departments, model)
+    if grant.scope is Scope.OWN_REDECIDED:
+        rows &= model.being_redecided()
     if grant.besides:
         return (rows & states) | _condition(grant.besides, actor, departments, model)
     return rows & states
@@ -270,18 +281,12 @@ def _condition(grant: Grant, actor: Actor, departments: Iterable[int], model: ty
 def _scope(scope: Scope, departments: Iterable[int], model: type[Model]) -> Q:
     if scope is Scope.WARD:
         return ~Q(pk__in=[])  # an empty Q would vanish from the union
-    if scope is Scope.ONCE_SUBMITTED:
-        return model.once_submitted()
+    if scope in _CONDITIONS:
+        return getattr(model, _CONDITIONS[scope])()
     if scope is Scope.PROVIDER:
         return model.provided_by(departments)
     if scope is Scope.ADDRESSED:
         return model.addressed_to(departments)
-    if scope is Scope.TECHNICAL:
-        return model.put_to_it()
-    if scope is Scope.SUPPLEMENT:
-        return model.supplements()
-    if scope is Scope.DEFERRED:
-        return model.deferred()
     if scope is Scope.REQUESTED:
         return model.requested_from(departments)
     if scope is Scope.OWN_OR_SHARED:

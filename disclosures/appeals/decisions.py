@@ -193,7 +193,7 @@ def parts_before(appeal: Appeal) -> list[Part]:
     """What was withheld when this appeal was ruled upon."""
     if earlier := _earlier(appeal):
         return parts_after(earlier)
-    documents = documents_of(appeal)
+    documents = [document for document in documents_of(appeal) if not document.found_after_id]
     rows = related_rows.standing(appeal.case, "withholdings")
     return [
         Part(document, row.opened("part"), row.ground, row.opened("reason"))
@@ -244,19 +244,23 @@ def changes(appeal: Appeal) -> tuple[list[str], list[str]]:
     showed, shows = kind_before(appeal) in SHOWING, appeal.new_kind in SHOWING
     documents = documents_of(appeal)
     titles = {one.pk: one.opened("title") for one in documents}
+    partly = {one.document for one in parts_after(appeal)}
+    named = {one: titles[one.pk] + ("（開示しない部分を除く。）" if one in partly else "") for one in documents}
     if showed == shows:
         if not shows:
             return [], []
-        before, after = (_by_words(parts, titles) for parts in (parts_before(appeal), parts_after(appeal)))
+        found = [document for document in documents if document.found_after_id == appeal.pk]
+        before = _by_words(parts_before(appeal), titles)
+        after = _by_words([part for part in parts_after(appeal) if part.document not in found], titles)
         # A third party can only win that more is withheld, the requester only that less is.
         if appeal.is_by_third_party:
             withheld, shown = _differences(after, before)
             return shown, withheld
-        return _differences(before, after)
+        shown, withheld = _differences(before, after)
+        return [*shown, *(named[document] for document in found)], withheld
     if showed:
         return [], list(titles.values())
-    partly = {one.document for one in parts_after(appeal)}
-    return [titles[one.pk] + ("（開示しない部分を除く。）" if one in partly else "") for one in documents], []
+    return list(named.values()), []
 
 
 def _by_words(parts: list[Part], titles: dict[int, str]) -> dict[str, Part]:

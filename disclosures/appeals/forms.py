@@ -7,7 +7,8 @@ from django import forms
 from django.utils import timezone
 
 from common.explicit_answers import ask, question, was_asked
-from disclosures.appeals import verdicts
+from disclosures.appeals import searches, verdicts
+from disclosures.appeals.agents import Agent
 from disclosures.appeals.decisions import Part, documents_of, drafted_on, in_force, parts_after, parts_before
 from disclosures.appeals.events import EVENT_WORDS
 from disclosures.appeals.notices import owed
@@ -33,6 +34,7 @@ from files.errors import FileRefused
 from organization.municipality import organ_name
 from web.forms import CaseForm, day_box, text_box
 
+_AGENT_FIELDS = ("agent_name", "agent_postcode", "agent_address")
 _OTHER = "other"
 _REQUESTER = "requester"
 _AS_ADVISED = "as_advised"
@@ -89,8 +91,27 @@ class PersonForm(CaseForm):
         return Person(heard, given.get("name", ""), given["address"], given.get("postcode", ""))
 
 
-class FileInactionAppealForm(CaseForm):
+class AgentForm(CaseForm):
+    agent_name = forms.CharField(
+        label="代理人の氏名", required=False, max_length=100, help_text="宛名になります。例：弁護士　見本　太郎"
+    )
+    agent_postcode = forms.CharField(label="代理人の郵便番号", required=False, max_length=10)
+    agent_address = forms.CharField(label="代理人の住所または事務所", required=False, max_length=400)
+
+    def arguments(self) -> dict[str, Any]:
+        return {"agent": Agent(**{name: self.cleaned_data[name] for name in _AGENT_FIELDS})}
+
+
+class PartyAgentForm(AgentForm):
+    @staticmethod
+    def of(party: AppealParty) -> dict[str, Any]:
+        return {name: party.opened(name) for name in _AGENT_FIELDS}
+
+
+class FileInactionAppealForm(AgentForm):
     """不作為についての審査請求の受付."""
+
+    SECTIONS: tuple[tuple[str, tuple[str, ...]], ...] = (("代理人（弁護士など）による審査請求のとき", _AGENT_FIELDS),)
 
     filed_on = day_box("審査請求のあった日", initial=timezone.localdate)
     organ = forms.ChoiceField(label="審査庁", help_text="審査請求書の宛先の実施機関を選択します。")
@@ -112,7 +133,7 @@ class FileInactionAppealForm(CaseForm):
         """The service's arguments."""
         given = self.cleaned_data
         organ = self.organs.get(given.get("organ", ""))
-        return {name: given[name] for name in ("filed_on", "claim", "grounds")} | {"organ": organ}
+        return super().arguments() | {name: given[name] for name in ("filed_on", "claim", "grounds")} | {"organ": organ}
 
 
 class FileAppealForm(PersonForm, FileInactionAppealForm):
@@ -437,7 +458,7 @@ class ReportAppealForm(VerdictsForm):
 
 
 class RedecideForm(DocumentsForm):
-    """裁決に基づく決定. The documents are those of the first decision; only what is withheld of them is edited."""
+    """裁決に基づく決定. Only what is withheld of its documents is edited here."""
 
     decided_on = day_box("決定した日")
     reason = text_box("理由", required=False)
@@ -459,7 +480,8 @@ class RedecideForm(DocumentsForm):
         else:
             titles = "、".join(f"{number}　{one.opened('title')}" for number, one in enumerate(self.documents, 1))
             numbers = f"「文書の行」には、つぎの番号を入力します：{titles}" if titles else ""
-            self.fields["withheld"].help_text = f"新たに開示する部分は、その行を空欄にします。{numbers}"
+            opening = "新たに開示する部分は、その行を空欄にします。" if parts_before(appeal) else ""
+            self.fields["withheld"].help_text = opening + (numbers if len(self.documents) > 1 else "")
         if approval_mode() != Mode.NONE:
             self.fields["decided_on"].required = False
             self.fields["decided_on"].help_text = "空欄のときは、通知書の決裁の日が、決定した日になります。"
@@ -473,7 +495,11 @@ class RedecideForm(DocumentsForm):
         numbers: dict[Any, str] = {one: str(number) for number, one in enumerate(documents_of(appeal), 1)}
         typed = None if drafted_on(appeal) else appeal.new_decided_on
         opened = verdicts.opened_in(appeal, verdicts.RULED)
-        first = verdicts.parts_left(appeal, opened) if opened else parts_before(appeal)
+        parts = parts_after(appeal)
+        if not appeal.new_kind:  # the parts of a draft are kept when further documents are found
+            parts = parts or (verdicts.parts_left(appeal, opened) if opened else parts_before(appeal))
+            entered = {(part.document, part.part) for part in parts}
+            parts += [part for part in searches.proposed_parts(appeal) if (part.document, part.part) not in entered]
         return {
             "kind": appeal.new_kind,
             "decided_on": typed or (timezone.localdate() if approval_mode() == Mode.NONE else None),
@@ -486,7 +512,8 @@ class RedecideForm(DocumentsForm):
                     "ground": str(one.ground.pk) if one.ground else "",
                     "reason": one.reason,
                 }
-                for one in (parts_after(appeal) if appeal.new_kind else first)
+                for one in parts
+                if one.document is None or one.document in numbers
             ],
         }
 

@@ -43,6 +43,7 @@ class ShownParty:
     row: AppealParty
     name: str
     notices: list[tuple[str, date | None]]
+    agent: str
 
 
 @dataclass(frozen=True)
@@ -104,7 +105,8 @@ def _decision(appeal: Appeal, *, reads: bool) -> ShownDecision | None:
 
 def _party(party: AppealParty, *, reads: bool) -> ShownParty:
     name = "請求者" if party.is_requester else opened(party.third_party or party, "name", reads=reads) or "第三者"
-    return ShownParty(party, name, [(NOTICES[field], getattr(party, field)) for field in owed(party)])
+    notices = [(NOTICES[field], getattr(party, field)) for field in owed(party)]
+    return ShownParty(party, name, notices, opened(party, "agent_name", reads=reads))
 
 
 class FileAppealView(ReviewBoardMixin, RowFormView):
@@ -151,6 +153,15 @@ class RemoveParticipantView(RowFormView):
     service = parties.remove_participant
     heading = "参加人の取消し"
     submit_label = "取消しを確定"
+    rows = "appeal_parties"
+
+
+class PartyAgentView(RowFormView):
+    form_class = forms.PartyAgentForm
+    service = parties.edit_party_agent
+    heading = "代理人の登録"
+    explanation = "審査請求の書類は、代理人に送付します。辞任や解任のときは、すべて空欄にして保存します。"
+    submit_label = "保存"
     rows = "appeal_parties"
 
 

@@ -78,6 +78,9 @@ class Holders:
 
     def of_document(self, document: Document, chosen: Organ = None) -> list[Organ]:
         """Its holder. For one that the office entered: `chosen`, else whoever holds anything."""
+        if document.found_after_id:
+            appeals = related_rows.every(self.case, "appeals")
+            return self.of_appeal(next(appeal for appeal in appeals if appeal.pk == document.found_after_id))
         if document.referral_id is not None:
             return self._organs([self._referrals[document.referral_id].department])
         # Where every referral was revoked, the documents that they left still say who that is.
@@ -105,14 +108,15 @@ class Holders:
         return self.of_outcome(appeal.outcome) if appeal.outcome else self.of_case()
 
     def documents(self, outcome: Outcome) -> list[Document]:
-        """The documents of a decision."""
-        return [one for one in self._documents if outcome.covers(one)]
+        """The documents of a decision, without those that were found after a ruling had quashed it."""
+        return [one for one in self._documents if outcome.covers(one) and not one.found_after_id]
 
     def documents_held(self, outcome: Outcome, organ: Organ, *, is_overturned: bool = False) -> list[Document]:
         """Those of them that `organ` holds and may name: none while it refuses to say whether there are any."""
         if outcome.kind == OutcomeKind.EXISTENCE_REFUSED and not is_overturned:
             return []
-        return [one for one in self.documents(outcome) if organ in self.of_document(one, outcome.organ)]
+        documents = filter(outcome.covers, self._documents) if is_overturned else self.documents(outcome)
+        return [one for one in documents if organ in self.of_document(one, outcome.organ)]
 
     def bodies(self) -> set[Body]:
         """What the Act takes the holders for; empty for a request under the former ordinance."""

@@ -6,14 +6,12 @@ from django import forms
 from django.db import transaction
 
 from disclosures.cases.forms.closing import CloseForm
+from disclosures.cases.last_letter import is_finished, usual_years
 from disclosures.cases.open_points import refusals
-from disclosures.cases.services.closing import awaited_executions, close_request, unfinished
-from disclosures.cases.views.closing import usual_years
-from disclosures.execution.accounts import accounts_of
+from disclosures.cases.services.closing import awaited_executions, close_request
 from disclosures.execution.forms.handover import ExecuteDisclosureForm
-from disclosures.execution.plans import plans_of
 from disclosures.execution.views.afterwards import ExecuteDisclosureView
-from disclosures.models import DisclosureRequest, Execution, RequestStatus
+from disclosures.models import Execution, RequestStatus
 
 
 class ExecuteAndClose(ExecuteDisclosureView):
@@ -37,15 +35,10 @@ class ExecuteAndClose(ExecuteDisclosureView):
     def perform(self, form: ExecuteDisclosureForm) -> Execution:
         execution: Execution = super().perform(form)
         years = form.cleaned_data.get("retention_years")
-        if years and (form.cleaned_data["closes"] or (form.is_from_page and self._is_finished(execution.case))):
+        if years and (form.cleaned_data["closes"] or (form.is_from_page and is_finished(execution.case, self.today))):
             close_request(self.subject, retention_years=years, on=self.today, actor=self.user)
             self.has_closed = True
         return execution
-
-    def _is_finished(self, case: DisclosureRequest) -> bool:
-        if refusals(case) or unfinished(case, self.today) or plans_of(case, awaited_executions(case), self.today):
-            return False
-        return not any(account.refundable for account in accounts_of(case))
 
     def get_success_message(self, result: Execution) -> str:
         return super().get_success_message(result) + ("請求を終了しました。" if self.has_closed else "")

@@ -1,10 +1,21 @@
 """決定のあと: third parties, the showing itself with its fee, complaints, and who is told of a correction."""
 
+from typing import Self
+
 from django.db import models
-from django.db.models import F, Q
+from django.db.models import Exists, F, OuterRef, Q
 
 from common.validators import MAX_REASON, reason_text
-from disclosures.models.choices import Finding, IdentityProof, Method, OutcomeKind, PartyRole, Ruling, SpecialBasis
+from disclosures.models.choices import (
+    Finding,
+    IdentityProof,
+    Method,
+    OutcomeKind,
+    PartyRole,
+    RequestStatus,
+    Ruling,
+    SpecialBasis,
+)
 from disclosures.models.handling import Document, Outcome
 from disclosures.models.requests import AboutRequest, DisclosureRequest
 from dispatches.models import POSTAL_WAYS
@@ -98,6 +109,20 @@ class Execution(AboutRequest, TrackedModel):
         return f"{self.case.number}　{self.get_method_display()}"
 
 
+class AppealQuerySet(StandingQuerySet):
+    def redeciding(self) -> Self:
+        """Return those that the requester has won, until the decision after the ruling is made.
+
+        `disclosures.appeals.searches.redeciding` says the same of loaded rows.
+        """
+        letters = self.model._meta.get_field("letters").related_model.objects.issued().filter(kind="decision")
+        won = self.standing().filter(ruling__in=(Ruling.UPHELD, Ruling.PARTLY_UPHELD), is_by_third_party=False)
+        won = won.filter(case__status=RequestStatus.DECIDED, outcome__is_replaced=False)
+        won = won.exclude(outcome__kind__in=(OutcomeKind.TRANSFERRED, OutcomeKind.REVOKED))
+        is_told = Exists(letters.filter(appeal=OuterRef("pk")))
+        return won.filter(~is_told, new_decided_on=None, new_notified_on=None)
+
+
 class Appeal(AboutRequest, TrackedModel):
     """審査請求: a complaint about a decision, the 諮問 to the 審査会 and what was ruled (法第105条)."""
 
@@ -148,7 +173,7 @@ class Appeal(AboutRequest, TrackedModel):
     new_reason = SealedField("裁決に基づく決定の理由", blank=True, default="", longest=MAX_REASON)
     is_removed = models.BooleanField("取消し", default=False)
 
-    objects = StandingQuerySet.as_manager()
+    objects = AppealQuerySet.as_manager()
 
     class Meta:
         verbose_name = "審査請求"
@@ -204,6 +229,10 @@ class AppealParty(AboutRequest, TrackedModel):
     )
     name = SealedField("氏名または名称", blank=True)
     address = SealedField("住所または所在地", blank=True, longest=400)
+    # 行政不服審査法第12条, 第13条第3項. The party's letters go to the 代理人 (disclosures.appeals.agents).
+    agent_name = SealedField("代理人の氏名", blank=True, default="")
+    agent_postcode = SealedField("代理人の郵便番号", blank=True, default="", longest=10)
+    agent_address = SealedField("代理人の住所または事務所", blank=True, default="", longest=400)
     joined_on = models.DateField("参加した日", null=True, blank=True)
     opposes = models.BooleanField("開示に反対", default=False)
     order_told_on = models.DateField("補正命令書を送付した日", null=True, blank=True)

@@ -52,12 +52,13 @@ class Method(models.TextChoices):
 
     READING = "reading", "閲覧"
     COPY = "copy", "写しの交付（窓口）"
+    BOTH = "both", "閲覧と写しの交付（窓口）"
     SENDING = "sending", "写しの送付"
     ONLINE = "online", "電子データの提供"
 
 
 # The methods for which the requester comes to the office.
-AT_THE_COUNTER = (Method.READING, Method.COPY)
+AT_THE_COUNTER = (Method.READING, Method.COPY, Method.BOTH)
 
 
 class IdentityProof(models.TextChoices):

@@ -4,7 +4,7 @@ from collections.abc import Iterable
 from typing import Self
 
 from django.db import models
-from django.db.models import F, Q
+from django.db.models import Exists, F, OuterRef, Q
 
 from common.pages import HasPage
 from common.validators import MAX_REASON, MAX_TEXT
@@ -103,7 +103,15 @@ class Referral(CountedSaves, AboutRequest, TrackedModel, HasPage):
     @property
     def is_needless(self) -> bool:
         """回答不要: the request was decided or has ended before the answer came."""
-        return self.answered_on is None and self.case.status != RequestStatus.OPEN
+        if self.answered_on or self.case.status == RequestStatus.OPEN:
+            return False
+        return not Referral.objects.filter(Referral.being_redecided(), pk=self.pk).exists()
+
+    @classmethod
+    def being_redecided(cls) -> Q:
+        """Return those that were asked after a ruling, for the decision that is still to follow it."""
+        appeals = DisclosureRequest._meta.get_field("appeals").related_model.objects.redeciding()
+        return Q(Exists(appeals.filter(case=OuterRef("case"), ruled_on__lte=OuterRef("asked_on"))))
 
     @classmethod
     def owned_by(cls, departments: Iterable[int]) -> Q:
@@ -216,6 +224,10 @@ class Document(AboutRequest, TrackedModel, HasPage):
     # Set on the row that keeps what a replaced decision said of a document; it is `is_removed`, so in no list.
     current = models.ForeignKey(
         "self", models.PROTECT, null=True, blank=True, related_name="former", verbose_name="見直し後の文書"
+    )
+    # Set where it was found after this appeal's ruling had quashed `outcome`, which itself says nothing of it.
+    found_after = models.ForeignKey(
+        "Appeal", models.PROTECT, null=True, blank=True, related_name="+", verbose_name="裁決の後に特定した審査請求"
     )
     position = models.PositiveSmallIntegerField("並び順", default=0)
     is_removed = models.BooleanField("取消し", default=False)

@@ -251,6 +251,11 @@ class DisclosureRequest(HoldsSealed, CountedSaves, DepartmentScoped, TrackedMode
         asked = cls._meta.get_field("referrals").related_model.objects.filter(department__in=departments)
         return Q(pk__in=asked.filter(is_removed=False).values("case"))
 
+    @classmethod
+    def being_redecided(cls) -> Q:
+        """Return the requests whose decision a ruling has quashed, until the new one is made."""
+        return Q(pk__in=cls._meta.get_field("appeals").related_model.objects.redeciding().values("case"))
+
 
 class AboutRequest(HoldsSealed, DepartmentScoped):
     """Mixed into the tables whose rows belong to one request (`case`): sealed with its key, seen by who sees it."""

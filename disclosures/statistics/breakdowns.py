@@ -30,10 +30,12 @@ from organization.models import Department, DepartmentKind
 
 _MONTHS = (*range(4, 13), 1, 2, 3)
 _OTHER_ORGANS = {SEVERAL_ORGANS: "複数の実施機関", NO_ORGAN: "所管課への照会なし"}
+# Earlier releases had no method for both, and took the copies of one visit with its 閲覧.
+_HAS_COPIES = ~Q(method=Method.READING) | Q(sheets__gt=0) | Q(discs__gt=0)
 # 開示の実施: label, unit and aggregate by code.
 _EXECUTIONS: Mapping[str, tuple[str, str, Any]] = {
-    "readings": ("閲覧", "件", Count("pk", filter=Q(method=Method.READING))),
-    "copies": ("写しの交付", "件", Count("pk", filter=~Q(method=Method.READING) & Q(returned_on=None))),
+    "readings": ("閲覧", "件", Count("pk", filter=Q(method__in=(Method.READING, Method.BOTH)))),
+    "copies": ("写しの交付", "件", Count("pk", filter=_HAS_COPIES & Q(returned_on=None))),
     "copied_sheets": ("写しの枚数", "枚", Sum("sheets", filter=Q(returned_on=None), default=0)),
     "fees": ("費用", "円", Sum("fee", default=0)),
 }

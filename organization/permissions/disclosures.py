@@ -1,7 +1,7 @@
 """権限表の中身（開示等請求）: the office works on a request, a department sees what it is asked, others nothing."""
 
 from organization.permissions import finals
-from organization.permissions.grants import EDITS, READS, Grant, Rule, own, page, ward
+from organization.permissions.grants import EDITS, READS, Grant, Rule, Scope, own, page, ward
 from organization.roles import Role
 
 OPEN = "open"
@@ -22,7 +22,11 @@ def _office(*states: str) -> dict[Role, Grant]:
     return {Role.OFFICE: ward(*states), Role.SYSTEM: ward(*states)}
 
 
-_ANSWER = {Role.CLERK: own(OPEN), Role.HEAD: own(OPEN), Role.SYSTEM: ward(OPEN)}
+# Documents are looked for until the decision, and again once a ruling has quashed it.
+_SEARCHING = Grant(Scope.WARD, frozenset({OPEN}), besides=Grant(Scope.REDECIDED, frozenset({DECIDED})))
+_ASKED = Grant(Scope.OWN, frozenset({OPEN}), besides=Grant(Scope.OWN_REDECIDED, frozenset({DECIDED})))
+_SEARCH = {Role.OFFICE: _SEARCHING, Role.SYSTEM: _SEARCHING}
+_ANSWER = {Role.CLERK: _ASKED, Role.HEAD: _ASKED, Role.SYSTEM: _SEARCHING}
 
 DISCLOSURES: dict[str, Rule] = {
     "check_redaction": page("墨塗りの検査", Role.CLERK, Role.HEAD, Role.OFFICE, only=READS),
@@ -76,17 +80,17 @@ DISCLOSURES |= {
         "開示等請求の決定の閲覧", {role: ward() for role in (Role.OFFICE, Role.AUDITOR, Role.SYSTEM)}
     ),
     "referral_list": page("自課への開示等請求の照会の一覧", Role.CLERK, Role.HEAD),
-    "refer_request": Rule("所管課への照会", _office(OPEN), reverse="remove_referral"),
+    "refer_request": Rule("所管課への照会", _SEARCH, reverse="remove_referral"),
     "answer_referral": Rule("開示等請求の照会への回答", _ANSWER, reverse="return_referral"),
     # While the department has something to do (disclosures.decisions.services.referring.may_identify).
     "identify_person": Rule("照会の対象者の閲覧", _HOLDER, only=READS),
     "record_remedy": Rule("所管課による訂正・利用停止の実施", _HOLDER | {Role.SYSTEM: ward()}, only=EDITS),
     "record_request_remedy": Rule("照会のない訂正・利用停止の実施", _AFTERWARDS, only=EDITS),
-    "return_referral": Rule("照会への回答の差戻し", _office(OPEN), reverse="answer_referral"),
+    "return_referral": Rule("照会への回答の差戻し", _SEARCH, reverse="answer_referral"),
     "remove_referral": Rule(
-        "所管課への照会の取消し", _office(OPEN), needs_reason=True, reverse="refer_request", caution=finals.REMOVED
+        "所管課への照会の取消し", _SEARCH, needs_reason=True, reverse="refer_request", caution=finals.REMOVED
     ),
-    "edit_documents": Rule("対象文書の編集", _office(OPEN), only=EDITS),
+    "edit_documents": Rule("対象文書の編集", _SEARCH, only=EDITS),
     "decide_request": Rule("開示等請求の決定", _office(OPEN), reverse="remove_outcome"),
     "withdraw_request": Rule("開示等請求の取下げ", _office(OPEN), reverse="remove_outcome"),
     "notify_outcome": Rule("決定の通知", _RUNNING, only=EDITS),
@@ -130,6 +134,7 @@ DISCLOSURES |= {
     "join_appeal": Rule("審査請求の参加人の登録", _AFTERWARDS, reverse="remove_participant"),
     "remove_participant": Rule("審査請求の参加人の取消し", _AFTERWARDS, needs_reason=True, reverse="join_appeal"),
     "edit_party_address": Rule("審査請求の関係人の住所の訂正", _AFTERWARDS, only=EDITS),
+    "edit_party_agent": Rule("審査請求の代理人の登録", _AFTERWARDS, only=EDITS),
     "notify_party": Rule("審査請求の関係人への通知", _AFTERWARDS, only=EDITS),
     "consult_appeal": Rule("審査請求の諮問", _AFTERWARDS, only=EDITS),
     "report_appeal": Rule("審査請求の答申", _AFTERWARDS, only=EDITS),

@@ -49,5 +49,5 @@ def with_whoever_is_given_it(action: str, rule: Rule) -> Rule:
     """`rule` with the grants that follow from a clerk's."""
     if action not in OF_ITS_STAFF or not (clerks := rule.grants.get(Role.CLERK)):
         return rule
-    office = {Role.OFFICE: Grant(Scope.UNSTAFFED, clerks.states)} if action in _ANSWERS else {}
+    office = {Role.OFFICE: Grant(Scope.UNSTAFFED, clerks.states, clerks.besides)} if action in _ANSWERS else {}
     return replace(rule, grants={Role.IT: clerks, **office, **rule.grants})

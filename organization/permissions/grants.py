@@ -23,6 +23,8 @@ class Scope(Enum):
     SUPPLEMENT = "受理後に追加した資料"
     REQUESTED = "自課が提出を依頼されている資料"
     DEFERRED = "継続審議となった案件"
+    REDECIDED = "裁決により改めて決定する請求"
+    OWN_REDECIDED = "裁決の後に自課に照会されたもの"
     UNSTAFFED = "アカウントのない課"
     COUNCIL_PAPERS = "審議会の書類"
     AUDIT_PAPERS = "監査の資料"

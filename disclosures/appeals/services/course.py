@@ -8,12 +8,13 @@ from django.db.models import Q
 
 from common.wareki import format_date
 from disclosures.appeals import verdicts
+from disclosures.appeals.agents import Agent
 from disclosures.appeals.decisions import in_force
 from disclosures.appeals.notifications import notify_departments
 from disclosures.appeals.proceedings import last_day_of_hearing
 from disclosures.appeals.reports import keep_report
 from disclosures.appeals.rules import UPHOLDING, first_served, parties_of, why_consultation_is_needed
-from disclosures.appeals.services.parties import Person, add_party, list_parties
+from disclosures.appeals.services.parties import Person, add_party, list_parties, store_agent
 from disclosures.appeals.services.redecisions import discard_decision, draft_from_ruling, plan_decision
 from disclosures.appeals.verdicts import Opened
 from disclosures.cases.holders import Holders, Organ
@@ -50,6 +51,7 @@ def file_appeal(
     grounds: str = "",
     appellant: Person | None = None,
     organ: Organ = None,
+    agent: Agent | None = None,
 ) -> Appeal:
     """審査請求の受付, by the requester unless `appellant` is another; `organ`: against which of several holders.
 
@@ -69,7 +71,7 @@ def file_appeal(
         move_requester(outcome.case, appellant.postcode, appellant.address, actor, "file_appeal")
         appellant = Person()
     appeal = Appeal(case=outcome.case, outcome=outcome, filed_on=filed_on, organ=organ)
-    return _file(appeal, appellant, {"claim": claim, "grounds": grounds}, actor, "file_appeal")
+    return _file(appeal, appellant, {"claim": claim, "grounds": grounds}, actor, "file_appeal", agent)
 
 
 @transaction.atomic
@@ -82,6 +84,7 @@ def file_inaction_appeal(
     actor: Actor,
     grounds: str = "",
     organ: Organ = None,
+    agent: Agent | None = None,
 ) -> Appeal:
     """不作為についての審査請求の受付 (行政不服審査法第3条). Raises OutOfTurn, WrongDay, ValidationError."""
     case = locked(case, actor, "file_inaction_appeal")
@@ -90,10 +93,12 @@ def file_inaction_appeal(
     if case.status != RequestStatus.OPEN and not case.outcomes.standing().filter(later).exists():
         raise OutOfTurn("その日には決定済みです。決定についての審査請求として登録してください。")
     appeal = Appeal(case=case, filed_on=filed_on, organ=organ)
-    return _file(appeal, Person(), {"claim": claim, "grounds": grounds}, actor, "file_inaction_appeal")
+    return _file(appeal, Person(), {"claim": claim, "grounds": grounds}, actor, "file_inaction_appeal", agent)
 
 
-def _file(appeal: Appeal, appellant: Person, texts: dict[str, str], actor: Actor, action: str) -> Appeal:
+def _file(
+    appeal: Appeal, appellant: Person, texts: dict[str, str], actor: Actor, action: str, agent: Agent | None
+) -> Appeal:
     """Save a new appeal with its parties; the same one by the same person again gives the first one back."""
     case, holders = appeal.case, Holders(appeal.case)
     organs = holders.of_outcome(appeal.outcome) if appeal.outcome else holders.of_case()
@@ -107,7 +112,9 @@ def _file(appeal: Appeal, appellant: Person, texts: dict[str, str], actor: Actor
         if is_theirs and all(there.opened(name) == text.strip() for name, text in texts.items()):
             return there
     write(appeal, actor, action, {}, texts)
-    add_party(appeal, PartyRole.APPELLANT, appellant, actor, action)
+    party = add_party(appeal, PartyRole.APPELLANT, appellant, actor, action)
+    if agent:
+        store_agent(party, agent, actor, action)
     list_parties(appeal, actor, action)
     resume_for_appeal(case, actor)
     notify_departments(appeal, "について、審査請求がありました。", actor)

@@ -20,6 +20,7 @@ from disclosures.appeals.rules import (
     parties_of,
     results_allowed,
 )
+from disclosures.appeals.searches import awaited_referrals
 from disclosures.appeals.services.course import OutOfTurn, running
 from disclosures.appeals.services.redecisions import store_parts
 from disclosures.appeals.stays import (
@@ -237,6 +238,8 @@ def redecide_appeal(
         raise OutOfTurn(why)
     if appeal.draft_ruling and decided_on:
         raise OutOfTurn("裁決は、決裁前の案です。決定した日は、裁決の後に入力してください。")
+    if awaited := awaited_referrals(appeal.case):
+        raise OutOfTurn(f"{awaited[0].department.name}の回答がありません。回答を待つか、照会を取り消してください。")
     if kind not in results_allowed(as_ruled(appeal)):
         why = "" if appeal.reported_on else FULL_GRANT_ONLY
         raise ValidationError({"kind": f"この裁決の後には、この決定を選択できません。{why}"})

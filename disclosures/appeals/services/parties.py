@@ -1,13 +1,14 @@
 """The parties to an appeal: 参加人, and the notices that each party is owed (法第105条第2項, 第107条第1項)."""
 
 from collections.abc import Mapping
-from dataclasses import dataclass
+from dataclasses import asdict, dataclass
 from datetime import date
 
 from django.core.exceptions import ValidationError
 from django.db import transaction
 
 from common.wareki import format_date
+from disclosures.appeals.agents import Agent
 from disclosures.appeals.notices import owed
 from disclosures.appeals.rules import NOTICES, objectors, parties_of
 from disclosures.cases.services.entries import write
@@ -113,6 +114,23 @@ def edit_address(row: ThirdParty | AppealParty, *, address: str, actor: Actor) -
             raise DomainError("請求者の住所は、請求のページの「請求者を表示」から編集してください。")
         row = row.third_party or row
     write(row, actor, action, {}, {"address": address})
+
+
+@transaction.atomic
+def edit_party_agent(party: AppealParty, *, agent: Agent, actor: Actor) -> AppealParty:
+    """Name the party's 代理人, or another one; an empty `agent` ends the representation. Raises ValidationError."""
+    party = locked_row(party, actor, "edit_party_agent")
+    store_agent(party, agent, actor, "edit_party_agent")
+    return party
+
+
+def store_agent(party: AppealParty, agent: Agent, actor: Actor, action: str) -> None:
+    """Write the 代理人 of a party whose request is locked. Raises ValidationError."""
+    if agent.agent_name.strip() and not agent.agent_address.strip():
+        raise ValidationError({"agent_address": "書類の送付先になるため、代理人の住所または事務所を入力してください。"})
+    if not agent.agent_name.strip() and (agent.agent_address.strip() or agent.agent_postcode.strip()):
+        raise ValidationError({"agent_name": "代理人の氏名を入力するか、代理人の欄をすべて空欄にしてください。"})
+    write(party, actor, action, {}, asdict(agent))
 
 
 @transaction.atomic

@@ -4,6 +4,7 @@ from datetime import date
 
 from django.db import transaction
 
+from disclosures.appeals import searches
 from disclosures.appeals.notifications import notify_departments
 from disclosures.appeals.rules import CHANGE_TOLD, DISCLOSURE_TOLD, RULING_TOLD, STAY_END_TOLD, overturns, parties_of
 from disclosures.appeals.services.course import OutOfTurn
@@ -81,6 +82,8 @@ def remove_appeal(appeal: Appeal, *, reason: str, actor: Actor) -> Appeal:
         raise OutOfTurn(
             "この審査請求の裁決に基づく開示の実施があります。それも誤りのときは、先に実施の登録を取り消してください。"
         )
+    if what := _search_after(appeal):
+        raise OutOfTurn(f"この審査請求の裁決に基づく{what}があります。先に、それを取り消してください。")
     take_back(appeal, actor, "remove_appeal", reason)
     notify_departments(appeal, "の審査請求の登録は、取り消されました。", actor)
     close_as_before(case, actor, "remove_appeal", reason)
@@ -106,4 +109,11 @@ def _resting_on(appeal: Appeal, ruled_on: date) -> str:
     later = case.appeals.standing().filter(outcome=appeal.outcome_id, pk__gt=appeal.pk)
     if appeal.new_decided_on and later.filter(filed_on__gte=appeal.new_decided_on).exists():
         return "決定についての審査請求"
-    return ""
+    return _search_after(appeal)
+
+
+def _search_after(appeal: Appeal) -> str:
+    if searches.found_documents(appeal).exists():
+        return "対象文書の登録"
+    is_awaited = searches.redeciding(appeal.case) == appeal and searches.awaited_referrals(appeal.case)
+    return "回答待ちの照会" if is_awaited else ""

@@ -2,32 +2,22 @@
 
 from typing import Any
 
-from django.db.models import Exists, OuterRef
 from django.http import Http404, HttpRequest, HttpResponse
 from django.views.decorators.http import require_GET
 
 from common.wareki import format_date
 from disclosures.cases import related_rows
 from disclosures.cases.forms.closing import CloseForm, EraseForm
+from disclosures.cases.last_letter import usual_years
 from disclosures.cases.open_points import refusals
 from disclosures.cases.services import closing, erasing
 from disclosures.cases.sheets.erasure import CODE
 from disclosures.cases.views.answering import RequestFormView, find_request
 from disclosures.execution.accounts import accounts_of
 from disclosures.execution.handovers import documents_left
-from disclosures.models import Appeal, DisclosureRequest, Erasure
+from disclosures.models import Erasure
 from web.forms import ReasonForm, text_box
 from web.sheets import sheet_pdf
-
-
-def usual_years(case: DisclosureRequest) -> int | None:
-    """The retention period of the last closed request of the same kind; one with an appeal is a kind of its own."""
-    is_appealed = Exists(Appeal.objects.standing().filter(case=OuterRef("pk")))
-    like = is_appealed if related_rows.standing(case, "appeals") else ~is_appealed
-    closed = DisclosureRequest.objects.filter(like, kind=case.kind, closed_on__isnull=False)
-    return (
-        case.retention_years or closed.order_by("-closed_on", "-pk").values_list("retention_years", flat=True).first()
-    )
 
 
 class CloseRequestView(RequestFormView):

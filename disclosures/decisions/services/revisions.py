@@ -105,7 +105,7 @@ def _release_documents(outcome: Outcome, actor: Actor, action: str) -> None:
         document.case = outcome.case
         kept = Document(case=outcome.case, referral=document.referral, position=document.position, current=document)
         _copy(document, kept, actor, action, outcome=outcome, is_removed=True)
-        write(document, actor, action, {"outcome": None}, {})
+        write(document, actor, action, {"outcome": None, "found_after": None}, {})
         if document in ruled:
             held = [Held(one.part, one.reason, one.ground) for one in parts if one.document == document]
             write_withheld(document, held, actor, action)
@@ -113,6 +113,7 @@ def _release_documents(outcome: Outcome, actor: Actor, action: str) -> None:
 
 def _copy(source: Document, target: Document, actor: Actor, action: str, **values: object) -> None:
     counts = {"pages": source.pages, "colour_pages": source.colour_pages, "discs": source.discs}
-    write(target, actor, action, {**counts, **values}, {"title": source.opened("title")})
+    values = {**counts, "found_after": source.found_after, **values}
+    write(target, actor, action, values, {"title": source.opened("title")})
     rows = source.withholdings.standing().select_related("ground", "case__key")
     write_withheld(target, [Held(row.opened("part"), row.opened("reason"), row.ground) for row in rows], actor, action)

@@ -27,8 +27,9 @@ from organization.models import User
 from web.forms import CaseForm, day_box
 
 MOST_PAGES = 100  # what can be examined while somebody waits
-ACTS: dict[str, str] = dict(Method.choices) | {Method.COPY: "写しの交付"}
+ACTS: dict[str, str] = dict(Method.choices) | {Method.COPY: "写しの交付", Method.BOTH: "閲覧と写しの交付"}
 _PAYMENTS = [(PaymentKind.RECEIVED, "受け取った"), (PaymentKind.WAIVED, "免除した"), ("unpaid", "まだ受け取っていない")]
+_COPIES_WITH_READING = "写しも交付したときは「閲覧と写しの交付」を選択し、閲覧のみのときは枚数を空欄にしてください。"
 _FIGURES = ("documents", "is_repeated", "prepared", "sheets", "colour_sheets", "discs", "fee")
 
 
@@ -213,8 +214,8 @@ class ExecuteDisclosureForm(DocumentsMixin, RedactionForm, CaseForm):
             return given
         if (given["colour_sheets"] or 0) > (given["sheets"] or 0):
             raise ValidationError({"colour_sheets": "カラーの枚数は、写しの枚数以下にしてください。"})
-        is_uncounted = given["method"] in (Method.COPY, Method.SENDING) and not (given["sheets"] or given["discs"])
-        if is_uncounted and self.plan.is_for_some_sheets:
+        is_on_paper = given["method"] in (Method.COPY, Method.BOTH, Method.SENDING)
+        if is_on_paper and not (given["sheets"] or given["discs"]) and self.plan.is_for_some_sheets:
             raise ValidationError({"sheets": "一部の写しの申出です。交付する枚数を入力してください。"})
         self.recount()
         if self.is_from_page:
@@ -224,6 +225,9 @@ class ExecuteDisclosureForm(DocumentsMixin, RedactionForm, CaseForm):
 
     def _clean_delivery(self) -> None:
         given = self.cleaned_data
+        if given["method"] == Method.READING and (given["sheets"] or given["discs"]):
+            self.add_error("method", _COPIES_WITH_READING)
+            return
         if given["method"] != Method.SENDING:
             given.update(way="", tracking_number="")
         elif not given["way"]:

@@ -1,0 +1,108 @@
+"""Documents are looked for again after a ruling has quashed a decision.
+
+They are tied to that decision like its own documents, so that the decision after the ruling, the redaction and the
+handing over find them. `Document.found_after` keeps them out of what the quashed decision says.
+"""
+
+from collections.abc import Iterator, Sequence
+from contextlib import contextmanager
+from datetime import date
+
+from django.core.exceptions import ValidationError
+from django.db.models import Model, QuerySet
+
+from disclosures.appeals.decisions import Part, notice_of
+from disclosures.appeals.rules import is_won
+from disclosures.cases import related_rows
+from disclosures.cases.holders import Holders
+from disclosures.cases.services.entries import write
+from disclosures.models import Appeal, DisclosureRequest, Document, Referral, RequestStatus, Withholding
+from history.writing import Actor
+from organization.models import Department
+from organization.municipality import organ_name
+
+
+def redeciding(case: DisclosureRequest) -> Appeal | None:
+    """Return the appeal that the requester has won, until the decision after its ruling is made."""
+    if case.status != RequestStatus.DECIDED:
+        return None
+    for appeal in filter(is_won, related_rows.standing(case, "appeals")):
+        is_made = appeal.new_decided_on or appeal.new_notified_on or notice_of(appeal)
+        if appeal.outcome and not appeal.outcome.is_replaced and not is_made:
+            return appeal
+    return None
+
+
+def ties(case: DisclosureRequest) -> dict[str, Model | None]:
+    """Return the values that a new document of the request gets."""
+    appeal = redeciding(case)
+    return {"outcome": appeal.outcome, "found_after": appeal} if appeal else {}
+
+
+def found_documents(appeal: Appeal) -> QuerySet:
+    return appeal.case.documents.standing().filter(found_after=appeal)
+
+
+def editable_documents(case: DisclosureRequest) -> list[Document]:
+    documents = related_rows.standing(case, "documents")
+    if appeal := redeciding(case):
+        return [document for document in documents if document.found_after_id == appeal.pk]
+    return [document for document in documents if document.outcome_id is None]
+
+
+def decided(referral: Referral) -> QuerySet:
+    """Return the documents of its answer that a decision has fixed."""
+    documents = referral.documents.standing().exclude(outcome=None)
+    appeal = redeciding(referral.case)
+    return documents.exclude(found_after=appeal) if appeal else documents
+
+
+def referrals_after(appeal: Appeal) -> list[Referral]:
+    referrals = related_rows.standing(appeal.case, "referrals")
+    return [referral for referral in referrals if referral.asked_on >= (appeal.ruled_on or date.max)]
+
+
+def awaited_referrals(case: DisclosureRequest) -> list[Referral]:
+    """Return those whose answer the decision after a ruling waits for."""
+    appeal = redeciding(case)
+    return [referral for referral in referrals_after(appeal) if not referral.answered_on] if appeal else []
+
+
+def proposed_parts(appeal: Appeal) -> list[Part]:
+    """Return what was entered as withheld together with the documents that were found after its ruling."""
+    return [
+        Part(document, row.opened("part"), row.ground, row.opened("reason"))
+        for document in related_rows.standing(appeal.case, "documents")
+        if document.found_after_id == appeal.pk
+        for row in related_rows.of(document, "withholdings")
+    ]
+
+
+def require_own_departments(appeal: Appeal, departments: Sequence[Department]) -> None:
+    """A ruling binds only the 実施機関 whose decision it has quashed. Raises ValidationError."""
+    holders = Holders(appeal.case)
+    organ = holders.of_appeal(appeal)[0]
+    for department in departments:
+        if organ_name(holders.organ_of(department)) != organ_name(organ):
+            raise ValidationError(
+                f"{department.name}は、裁決を受けた実施機関（{organ_name(organ)}）の課ではありません。"
+                "他の実施機関の文書は、「決定の見直し」の追加の決定で扱ってください。"
+            )
+
+
+@contextmanager
+def revising_documents(appeal: Appeal | None, actor: Actor, action: str) -> Iterator[None]:
+    """Ask for a drafted decision again if its documents change, so that none is disclosed without a verdict."""
+    if appeal is None or not appeal.has_draft:
+        yield
+        return
+    before = _contents(appeal)
+    yield
+    if _contents(appeal) != before:
+        write(appeal, actor, action, {"new_kind": ""}, {})
+
+
+def _contents(appeal: Appeal) -> list[object]:
+    documents = found_documents(appeal)
+    parts = Withholding.objects.standing().filter(document__in=documents)
+    return [*documents.values_list("pk", "title"), *parts.values_list("pk", "part", "ground", "reason")]

@@ -68,6 +68,8 @@ class Referral(CountedSaves, AboutRequest, TrackedModel, HasPage):
     opinion = SealedField("所管課の意見", blank=True, longest=MAX_REASON)
     # Why the last answer went back to the department; empty once it has answered again.
     return_reason = SealedField("差戻しの理由", blank=True, longest=MAX_REASON)
+    # JSON of what the department has typed and attached so far (disclosures.decisions.answer_drafts).
+    draft = SealedField("一時保存した回答", blank=True, default="", longest=1_000_000)
     remedied_on = models.DateField("訂正または利用停止を実施した日", null=True, blank=True)
     is_removed = models.BooleanField("取消し", default=False)
     lock = models.PositiveIntegerField("保存回数", default=0)
@@ -218,6 +220,7 @@ class Document(AboutRequest, TrackedModel, HasPage):
     pages = models.PositiveIntegerField("枚数", null=True, blank=True)
     colour_pages = models.PositiveIntegerField("うちカラーの枚数", null=True, blank=True)
     discs = models.PositiveIntegerField("光ディスクの枚数", null=True, blank=True)
+    purpose = SealedField("利用目的", blank=True, default="", longest=MAX_TEXT)  # as its department named it
     outcome = models.ForeignKey(
         Outcome, models.PROTECT, null=True, blank=True, related_name="documents", verbose_name="処理の結果"
     )

@@ -45,7 +45,9 @@ ADDRESSEE = Fields(
 )
 UNNAMED = ADDRESSEE.but(left_out={SECRET: " ".join(ADDRESSEE.names())})
 REFERRAL = Fields(
-    left_out={INTERNAL: "department question asked_on due_on answered_on is_held opinion return_reason remedied_on"}
+    left_out={
+        INTERNAL: "department question asked_on due_on answered_on is_held opinion return_reason draft remedied_on"
+    }
 )
 OUTCOME = Fields(
     shown="part reason",
@@ -63,8 +65,11 @@ OUTCOME = Fields(
 DOCUMENT = Fields(
     shown="title",
     says={"pages": "47枚", "discs": "光ディスク2枚"},
-    left_out={"it counts in the cost only": "colour_pages"},
-    steers={CHOOSES: "current"},
+    left_out={
+        "it counts in the cost only": "colour_pages",
+        "the desk proposes it, and the office may change it": "purpose",
+    },
+    steers={CHOOSES: "current found_after"},
 )
 UNNAMED_DOCUMENT = DOCUMENT.but(left_out={SECRET: "title pages discs"})
 TITLE_ONLY = DOCUMENT.but(left_out={OTHER_PAPER: "pages discs"})

@@ -9,10 +9,11 @@ from django.core.exceptions import ValidationError
 
 from common.regime import Body
 from common.rows import MOST_ROWS, Column, RowsFormField
+from disclosures.appeals import searches
 from disclosures.cases import related_rows
 from disclosures.cases.forms.parts import phrases_of
 from disclosures.cases.holders import Holders
-from disclosures.decisions.services.documents import Found, Held, grounds_of, parts_of, undecided_rows
+from disclosures.decisions.services.documents import Found, Held, grounds_of, parts_of
 from disclosures.kinds import RequestKind
 from disclosures.letters.reasons import phrase_for, worded
 from disclosures.models import DisclosureRequest, Document, Ground, Phrase, Referral
@@ -129,7 +130,7 @@ class EditDocumentsForm(DocumentsForm):
     @classmethod
     def of(cls, case: DisclosureRequest) -> dict[str, Any]:
         """What the boxes show."""
-        return cls.rows_of(case, undecided_rows(case)) | {"lock": case.lock}
+        return cls.rows_of(case, searches.editable_documents(case)) | {"lock": case.lock}
 
     def arguments(self) -> dict[str, Any]:
         """The service's arguments."""

@@ -8,6 +8,7 @@ from django.core.exceptions import ValidationError
 from django.db import transaction
 from django.db.models import Max, QuerySet
 
+from disclosures.appeals import searches
 from disclosures.cases import related_rows
 from disclosures.cases.holders import is_outside_the_act
 from disclosures.cases.services.entries import drop_draft, write
@@ -87,6 +88,10 @@ def edit_documents(case: DisclosureRequest, *, found: Sequence[Found], lock: int
     """
     case = locked(case, actor, "edit_documents")
     case.check_lock(lock)
+    if appeal := searches.redeciding(case):
+        with searches.revising_documents(appeal, actor, "edit_documents"):
+            write_documents(case, found, searches.found_documents(appeal), actor, "edit_documents")
+        return case.store_as(actor, action="edit_documents")
     had_some = undecided(case).exists()
     write_documents(case, found, undecided(case), actor, "edit_documents")
     if had_some and not undecided(case).exists() and _is_decided_by_documents(case):
@@ -117,7 +122,8 @@ def write_documents(
             continue
         values = {"pages": one.pages, "colour_pages": one.colour_pages, "discs": one.discs}
         if row is None:
-            row, following = Document(case=case, referral=referral, position=following), following + 1
+            row = Document(case=case, referral=referral, position=following, **searches.ties(case))
+            following += 1
         row = write(row, actor, action, values, {"title": one.title})
         write_withheld(row, one.withheld, actor, action)
 

@@ -9,13 +9,14 @@ from django.urls import reverse
 
 from common.municipality import localize
 from common.wareki import format_date
+from disclosures.appeals import searches
 from disclosures.cases.services.entries import enter, take_back, write
 from disclosures.cases.services.rows import RowTakenBack, locked, require
 from disclosures.decisions.earlier_answers import earlier_answers
 from disclosures.decisions.outcomes import under_revision
 from disclosures.decisions.services.documents import Found, write_documents
 from disclosures.execution.remedies import remedy_of
-from disclosures.models import DisclosureRequest, Referral, RequestStatus, Withholding
+from disclosures.models import DisclosureRequest, Referral, Withholding
 from disclosures.requesters.services.people import read_data_subject
 from history.errors import DomainError
 from history.writing import Actor
@@ -65,6 +66,10 @@ def refer_request(
         raise ValidationError({"departments": "照会する課を選択してください。"})
     answered = case.referrals.standing().exclude(answered_on=None) if under_revision(case) else []
     again = {row.department_id: row for row in answered}
+    if appeal := searches.redeciding(case):
+        searches.require_own_departments(appeal, departments)
+        awaited = searches.awaited_referrals(case)
+        again = {row.department_id: row for row in case.referrals.standing() if row not in awaited}
     for department in departments:
         if row := again.get(department.pk):
             values = {"answered_on": None, "is_held": None, "asked_on": on, "due_on": due_on}
@@ -94,7 +99,7 @@ def why_unanswerable(awaited: Sequence[Referral], on: date) -> dict[Referral, st
 def may_identify(referral: Referral) -> bool:
     """Whether the department is still looking for the records, or has to correct them or to stop their use."""
     if referral.answered_on is None:
-        return referral.case.status == RequestStatus.OPEN
+        return not referral.is_needless
     return (remedy := remedy_of(referral)) is not None and remedy.is_owed
 
 
@@ -125,7 +130,8 @@ def answer_referral(
         raise ValidationError({"documents": "保有している文書を、1件以上入力してください。"})
     case = referral.case
     decided = _decided_documents(referral)
-    write_documents(case, found, referral.documents.standing(), actor, "answer_referral", referral)
+    with searches.revising_documents(searches.redeciding(case), actor, "answer_referral"):
+        write_documents(case, found, referral.documents.standing(), actor, "answer_referral", referral)
     if _decided_documents(referral) != decided:
         message = (
             "決定済みまたは取下げ済みの文書は、変更も削除もできません。その文書は、元の内容のまま回答してください。"
@@ -147,7 +153,7 @@ def return_referral(referral: Referral, *, reason: str, due_on: date, on: date, 
     referral = _locked(referral, actor, "return_referral")
     if referral.answered_on is None:
         raise NotAnswered
-    if not under_revision(referral.case):
+    if not (under_revision(referral.case) or searches.redeciding(referral.case)):
         _refuse_decided(referral)
     require_due(due_on, on)
     if not reason.strip():
@@ -200,13 +206,13 @@ def _locked(referral: Referral, actor: Actor, action: str) -> Referral:
 
 
 def _refuse_decided(referral: Referral) -> None:
-    if referral.documents.standing().exclude(outcome=None).exists():
+    if searches.decided(referral).exists():
         raise DocumentsDecided
 
 
 def _decided_documents(referral: Referral) -> list[tuple[object, ...]]:
     """What they say. 却下 and 取下げ wait for no answer, so one that was returned may have such documents."""
-    documents = referral.documents.standing().exclude(outcome=None)
+    documents = searches.decided(referral)
     parts = Withholding.objects.standing().filter(document__in=documents)
     return [*documents.values_list("pk", "title", "pages"), *parts.values_list("pk", "part", "ground", "reason")]
 

@@ -114,6 +114,6 @@ def _release_documents(outcome: Outcome, actor: Actor, action: str) -> None:
 def _copy(source: Document, target: Document, actor: Actor, action: str, **values: object) -> None:
     counts = {"pages": source.pages, "colour_pages": source.colour_pages, "discs": source.discs}
     values = {**counts, "found_after": source.found_after, **values}
-    write(target, actor, action, values, {"title": source.opened("title")})
+    write(target, actor, action, values, {name: source.opened(name) for name in ("title", "purpose")})
     rows = source.withholdings.standing().select_related("ground", "case__key")
     write_withheld(target, [Held(row.opened("part"), row.opened("reason"), row.ground) for row in rows], actor, action)

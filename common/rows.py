@@ -4,7 +4,7 @@ Such rows are what the sheet prints: they are copied with the version, compared 
 """
 
 import json
-from collections.abc import Iterable, Mapping
+from collections.abc import Collection, Iterable, Mapping
 from dataclasses import dataclass, field
 from itertools import count, zip_longest
 from typing import Any
@@ -19,12 +19,16 @@ from common.wareki import BLANK, PartialDate, Precision
 
 MOST_ROWS = 50
 MOST_CHARACTERS = 500
-BLANK_ROWS = 2  # offered behind the rows that stand; pasting and saving offer more
+BLANK_ROWS = 5  # that 「…を追加」 can give without a script; saving offers more
 
 
 @dataclass(frozen=True)
 class Column:
-    """One column: its name in the row, its words, whether a row needs it, a date, a few characters, or of `choices`."""
+    """One column: its name in the row, its words, whether a row needs it, a date, a few characters, or of `choices`.
+
+    A column that `is_follow_up` is shown once an earlier cell holds one of its column's `asking` choices. One with a
+    `rare_case` is folded behind those words.
+    """
 
     name: str
     label: str
@@ -32,6 +36,9 @@ class Column:
     is_date: bool = False
     is_short: bool = False
     choices: Mapping[str, str] = field(default_factory=dict)
+    asking: Collection[str] = ()
+    is_follow_up: bool = False
+    rare_case: str = ""
 
     def shown(self, row: Mapping[str, str]) -> str:
         """The cell as a person reads it."""
@@ -126,11 +133,20 @@ class RowsField(models.JSONField):
         return ["　".join(filter(None, (column.shown(row) for column in self.columns))) for row in value]
 
 
+@dataclass(frozen=True)
+class ShownRow:
+    """A row of the widget. A spare one waits behind 「…を追加」."""
+
+    cells: list[dict[str, Any]]
+    is_spare: bool
+
+
 class RowsWidget(forms.Widget):
-    """A table of input boxes: the rows that stand and some empty ones; a row is taken out by emptying it."""
+    """A table of input boxes: the rows that stand, or one empty row; a row is taken out by emptying it."""
 
     template_name = "ui/_rows_input.html"
     use_fieldset = True
+    row_name = "行"
 
     def __init__(
         self, columns: Iterable[Column], attrs: Any = None, blank_rows: int = BLANK_ROWS, most: int = MOST_ROWS
@@ -159,11 +175,16 @@ class RowsWidget(forms.Widget):
         """What the template draws."""
         context = super().get_context(name, value, attrs)
         filled = [row for row in value or [] if any(row.values())]
-        rows: list[dict[str, Any]] = [*filled, *({} for _ in range(self.blank_rows))]
+        blank_rows = min(self.blank_rows, self.most - len(filled))
+        rows: list[dict[str, Any]] = [*filled, *({} for _ in range(blank_rows))]
         base = context["widget"]["attrs"].get("id", f"id_{name}")
-        context |= {"columns": self.columns, "most": self.most}
+        context |= {"columns": self.columns, "most": self.most, "row_name": self.row_name}
+        context["offers_more"] = blank_rows > 0 and len(rows) < self.most
         ids = (f"{base}_{number}" for number in count())
-        context["rows"] = [[self._cell(column, row, name, next(ids)) for column in self.columns] for row in rows]
+        context["rows"] = []
+        for place, row in enumerate(rows):
+            cells = [self._cell(column, row, name, next(ids)) for column in self.columns]
+            context["rows"].append(ShownRow(cells, is_spare=place > 0 and not row))
         return context
 
     def _cell(self, column: Column, row: Mapping[str, str], name: str, cell_id: str) -> dict[str, Any]:
@@ -180,6 +201,7 @@ class RowsFormField(forms.Field):
         self.columns, self.most = tuple(columns), most
         kwargs.setdefault("required", False)
         super().__init__(widget=RowsWidget(self.columns, blank_rows=blank_rows, most=most), **kwargs)
+        self.widget.row_name = self.label or RowsWidget.row_name
 
     def to_python(self, value: Any) -> list[dict[str, str]]:
         """The rows; ValidationError that names the row."""

@@ -21,21 +21,19 @@ from organization.moves.services import NOTHING_MOVES
 from web.forms import StepForm, day_box, text_box
 
 MOST_ROWS = 600  # their cells stay within the fields of one request
-OFFERED_ROWS, BLANK_ROWS = 30, 3
+BLANK_ROWS = 30
 SHOWN_FAULTS = 50
 
 
 class TableWidget(RowsWidget):
     """Takes more rows than a record's."""
 
+    row_name = "異動者"
+
     def value_from_datadict(self, data: Any, files: Any, name: str) -> list[Row]:
         cells = zip_longest(*(data.getlist(each) for each in self.input_names(name)), fillvalue="")
         names = [column.name for column in self.columns]
         return [dict(zip(names, row, strict=True)) for row in cells if "".join(row).strip()]
-
-    def get_context(self, name: str, value: Any, attrs: Any) -> dict[str, Any]:
-        self.blank_rows = max(BLANK_ROWS, OFFERED_ROWS - len(value or ()))
-        return super().get_context(name, value, attrs) | {"most": MOST_ROWS}
 
 
 class MovesForm(StepForm):
@@ -58,7 +56,9 @@ class MovesForm(StepForm):
         help_text="ファイルの代わりに、見出しの行ごとコピーして貼り付けられます。",
     )
     skips_unknown = forms.BooleanField(label="登録のない職員の行を除外する", required=False)
-    rows = forms.Field(label="異動者", required=False, widget=TableWidget(COLUMNS))
+    rows = forms.Field(
+        label="異動者", required=False, widget=TableWidget(COLUMNS, blank_rows=BLANK_ROWS, most=MOST_ROWS)
+    )
     seen = forms.CharField(required=False, max_length=64, widget=forms.HiddenInput)
 
     optional_notes = {"rows": "ファイルも貼付けもない場合は必須"}

@@ -42,7 +42,6 @@ class DesignateForm(CaseForm):
     people = RowsFormField(
         label="職員",
         columns=_PERSON,
-        blank_rows=3,
         help_text=f"{MOST_ROWS}人まで。変更履歴に残るため、職員番号、氏名、職名のほかは入力しないでください。",
     )
     file = TableField(

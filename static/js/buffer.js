@@ -34,7 +34,7 @@ const valueOf = (field) => {
 const put = (field, value) => {
   if (field.options) for (const option of field.options) option.selected = value.includes(option.value);
   else field[isTicked(field) ? "checked" : "value"] = value;
-  field.closest("details")?.setAttribute("open", "");
+  for (let fold = field.closest("details"); fold; fold = fold.parentElement.closest("details")) fold.open = true;
   field.dispatchEvent(new Event("input", { bubbles: true }));
 };
 

@@ -1,9 +1,12 @@
-// rows.js — cells copied in Excel are pasted into the boxes of repeated rows, as into a spreadsheet: to the right and
+// rows.js — gives 「…を追加」 further spare rows, once those that came with the page are in use.
+// Cells copied in Excel are pasted into the boxes of repeated rows, as into a spreadsheet: to the right and
 // below, with rows added where there are too few. Only boxes are filled in; nothing is saved by it. A text (textarea)
 // takes a row as a line, its cells apart by tabs, without the quotes of Excel.
 //
 //   [data-rows]    around the rows; its value is how many there may be, empty where their number is given
-//   [data-row]     a row: its boxes are the columns. [data-row-no] in it says its number
+//   [data-row]     a row: its boxes are the columns. [data-row-no] in it says its number. Where its fields have
+//                  numbered names, its value is what they begin with (count_3_). A row may hold rows of its own
+//   .add-row       the details element around a spare row
 //   .rows-said     in the same place (role=status): what was pasted, what fitted nowhere, and the button to undo it
 
 const BOXES = "input:not([type=hidden], [type=checkbox], [type=radio], [type=file]), select, textarea";
@@ -11,8 +14,9 @@ const MOST_NAMED = 5; // cells that fitted nowhere; of the others their count is
 let composing = false;
 let last = null; // the paste that can be undone: {table, start, changes: [[box, before, after]], added: [row], isFresh}
 
-const boxesOf = (row) => [...row.querySelectorAll(BOXES)];
-const rowsOf = (table) => [...table.querySelectorAll("[data-row]")];
+const boxesOf = (row) => [...row.querySelectorAll(BOXES)].filter((box) => box.closest("[data-row]") === row);
+const rowsOf = (table) => [...table.querySelectorAll("[data-row]")].filter((row) => row.closest("[data-rows]") === table);
+const foldOf = (row) => (row.parentElement.matches(".add-row") ? row.parentElement : null);
 
 // Tabs between cells, line ends between rows. Excel puts a cell into quotes only where it holds one of them.
 const cellsOf = (copied) => {
@@ -50,47 +54,73 @@ const fitting = (box, cell) => {
 
 const fill = (box, value) => {
   box.value = value;
+  if (value) box.closest("details.rare")?.setAttribute("open", "");
   for (const name of ["input", "change"]) box.dispatchEvent(new Event(name, { bubbles: true }));
 };
 
 const empty = (box) => {
   if (box.options) box.selectedIndex = 0;
-  else box.value = "";
+  else if (box.matches("[type=checkbox], [type=radio]")) box.checked = false;
+  else if (!box.name.endsWith("-asked")) box.value = "";
 };
 const isEmpty = (box) => (box.options ? box.selectedIndex === 0 : !box.value);
 
 // A formset says how many rows it has, and numbers their names from 0.
 const totalOf = (table) => table.querySelector("[name$=-TOTAL_FORMS]");
 
-// An empty row behind the last one; undefined where the table takes no more.
+// A further spare row behind the last one; undefined where the table takes no more.
 const grown = (table) => {
   const rows = rowsOf(table);
-  if (rows.length >= Number(table.dataset.rows)) return undefined;
-  const row = rows.at(-1).cloneNode(true);
+  const model = foldOf(rows.at(-1));
+  if (!model || rows.length >= Number(table.dataset.rows)) return undefined;
+  const fold = model.cloneNode(true);
+  const row = fold.querySelector("[data-row]");
   const number = rows.length + 1;
-  const total = totalOf(table);
+  const before = row.dataset.row;
+  const after = before.replace(/\d+(?=\D*$)/, (digits) => Number(digits) + 1);
+  fold.open = false;
   row.ariaLabel = row.ariaLabel?.replace(/\d+/, number);
-  for (const fault of row.querySelectorAll(".err")) fault.remove();
+  for (const leftover of row.querySelectorAll(".err, .choice-search")) leftover.remove();
   for (const element of [row, ...row.querySelectorAll("*")]) {
     element.classList.remove("is-error");
-    for (const name of ["id", "for", "aria-describedby"]) {
-      const ids = element.getAttribute(name);
-      if (ids) element.setAttribute(name, ids.replace(/\S+/g, (id) => `row${number}-${id}`));
+    for (const name of ["id", "for", "aria-describedby", "name", "data-row"]) {
+      const value = element.getAttribute(name);
+      if (!value) continue;
+      if (before) element.setAttribute(name, value.replaceAll(before, after));
+      else if (name !== "name") element.setAttribute(name, value.replace(/\S+/g, (id) => `row${number}-${id}`));
     }
-    if (element.matches("[data-row-no]")) element.textContent = number;
-    if (!element.matches("input, select, textarea")) continue;
-    if (total) element.name = element.name.replace(/-\d+-/, `-${number - 1}-`);
-    empty(element);
+    if (element.matches("[data-row-no]") && element.closest("[data-row]") === row) element.textContent = number;
+    if (element.matches("input, select, textarea")) empty(element);
   }
-  if (total) total.value = number;
-  rows.at(-1).after(row);
+  if (totalOf(table)) totalOf(table).value = number;
+  model.after(fold);
   return row;
 };
+
+// Whoever has opened the last spare row: the user, a paste or a restored buffer. The event does not bubble.
+document.addEventListener(
+  "toggle",
+  ({ target }) => {
+    if (!target.matches(".add-row[open]")) return;
+    const table = target.closest("[data-rows]");
+    if (foldOf(rowsOf(table).at(-1))?.open) grown(table);
+  },
+  { capture: true },
+);
+
+// The button is gone once its row is open, so the focus goes into the row.
+document.addEventListener("click", (event) => {
+  const fold = event.target.closest?.(".add-row > summary")?.parentElement;
+  if (!fold) return;
+  event.preventDefault();
+  fold.open = true;
+  fold.querySelector(BOXES).focus();
+});
 
 // In one table at a time: only the last paste can be undone, and no older button may stay.
 const say = (table, lines) => {
   for (const said of document.querySelectorAll(".rows-said")) said.replaceChildren();
-  const place = table.querySelector(".rows-said");
+  const place = [...table.querySelectorAll(".rows-said")].find((said) => said.closest("[data-rows]") === table);
   place.append(...lines.map((line) => Object.assign(document.createElement("p"), { textContent: line })));
   if (!last) return;
   const button = Object.assign(document.createElement("button"), { type: "button", className: "btn btn-s btn-n" });
@@ -103,11 +133,7 @@ const undo = () => {
   const { table, start, changes, added } = last;
   last = null;
   for (const [box, before, after] of changes) if (box.value === after) fill(box, before); // typed since: it stays
-  for (const row of added.reverse()) {
-    if (!boxesOf(row).every(isEmpty)) break;
-    row.remove();
-    if (totalOf(table)) totalOf(table).value -= 1;
-  }
+  for (const row of added) if (boxesOf(row).every(isEmpty)) foldOf(row).open = false;
   start.focus();
   say(table, ["貼付けを元に戻しました。"]);
 };
@@ -121,10 +147,12 @@ const paste = (start, cells) => {
   const [changes, added, unfit] = [[], [], []];
   let [pasted, beyond] = [0, 0];
   for (const line of cells) {
-    const standing = rowsOf(table)[first + pasted];
-    const row = standing ?? grown(table);
+    const row = rowsOf(table)[first + pasted] ?? grown(table);
     if (!row) break;
-    if (!standing) added.push(row);
+    if (foldOf(row)?.open === false) {
+      foldOf(row).open = true;
+      added.push(row);
+    }
     pasted += 1;
     const boxes = boxesOf(row).slice(column);
     beyond = Math.max(beyond, line.findLastIndex(Boolean) + 1 - boxes.length);

@@ -102,6 +102,8 @@ class AppointForm(OfTermForm, SeatForm):
 class SeatsWidget(RowsWidget):
     """A leaver is taken off the last roster by emptying the name: the 区分 that stays behind is no row."""
 
+    row_name = "委員"
+
     def value_from_datadict(self, data: Any, files: Any, name: str) -> list[dict[str, str]]:
         rows = super().value_from_datadict(data, files, name)
         return [row for row in rows if any(row.get(column) for column in (*NAME, "office"))]
@@ -122,7 +124,7 @@ class AppointAllForm(OfTermForm):
         ]
         help_text = "名簿の順に入力します。委嘱の日が他と異なる委員は、登録後に委員のページで修正します。"
         self.fields["seats"] = RowsFormField(label="委員", required=True, columns=columns, help_text=help_text)
-        self.fields["seats"].widget = SeatsWidget(columns, blank_rows=5)
+        self.fields["seats"].widget = SeatsWidget(columns, blank_rows=20)
 
 
 class TermForm(WardForm):

@@ -8,12 +8,12 @@ from django.db.models import Q
 from django.forms.boundfield import BoundField
 from django.utils import timezone
 
+from common.follow_ups import AskingSelect, with_rare_help
 from common.formfields import WholeDateField
 from common.municipality import localize_lazy
 from common.rows import Column, RowsFormField
 from common.validators import long_text
 from common.wareki import format_date
-from disclosures.cases.forms.conditional import AskingSelect, ConditionalForm
 from disclosures.cases.forms.fields import EarlierRequestField
 from disclosures.cases.services.receiving import EDITABLE, Received
 from disclosures.decisions.forms.referring import ReferRequestForm
@@ -22,15 +22,11 @@ from disclosures.models import DisclosureRequest, Intake, Method, ProofKind, Req
 from disclosures.requesters.forms import PersonFields
 from disclosures.requesters.services.people import PERSON, Proof
 from organization.modules import is_on
+from web.conditional import ConditionalForm
 from web.forms import ReasonForm, day_box, text_box, token_field
 
 _RESIDENT = {"yes": True, "no": False}
 _CHOOSE = "選択してください"
-_ASKED_BY_KIND = {
-    RequestKind.DISCLOSURE.value: "wishes",
-    RequestKind.CORRECTION.value: "disclosed",
-    RequestKind.SUSPENSION.value: "disclosed",
-}
 _SAME_PERSON = [("yes", "同一人の請求"), ("no", "別人の請求")]
 
 
@@ -43,21 +39,25 @@ class RequestForm(ConditionalForm):
         ("移送を受けた請求・情報提供等記録のとき", ("transferred_from", "transferred_on", "is_exchange_record")),
     )
 
+    GROUPS: tuple[tuple[str, str, tuple[str, ...]], ...] = (("post", "", ()),)
+    GROUP_HINTS = {"post": "郵送の請求には、本人確認書類のほかに、住民票の写し等も必要です。"}
+    GROUP_AFTER = {"post": "proofs", "principal": "phone"}
+
     received_on = day_box("請求のあった日")
-    intake = forms.ChoiceField(label="受付の方法", choices=[("", _CHOOSE), *Intake.choices])
-    requester_kind = forms.ModelChoiceField(
-        label="請求者の区分",
-        queryset=RequesterKind.objects.none(),
-        empty_label=_CHOOSE,
-        widget=AskingSelect,
-        help_text="法の対象は、生存する個人の情報です（法第2条第1項）。遺族は死者の代理人になれません。"
+    intake = forms.ChoiceField(label="受付の方法", choices=[("", _CHOOSE), *Intake.choices], widget=AskingSelect)
+    requester_kind = with_rare_help(
+        forms.ModelChoiceField(
+            label="請求者の区分", queryset=RequesterKind.objects.none(), empty_label=_CHOOSE, widget=AskingSelect
+        ),
+        "亡くなった方の情報の請求のとき",
+        "法の対象は、生存する個人の情報です（法第2条第1項）。遺族は死者の代理人になれません。"
         "死者の情報が遺族自身の情報でもあるときは、「本人」として受け付けます。",
     )
     is_resident = forms.ChoiceField(
         label="住所による区分",
         choices=[("", _CHOOSE), ("yes", localize_lazy("区民")), ("no", localize_lazy("区民以外"))],
     )
-    subject = text_box("請求する個人情報の内容", 4, validators=[long_text], help_text="請求書のとおりに入力します。")
+    subject = text_box("請求する個人情報の内容", 2, validators=[long_text], help_text="請求書のとおりに入力します。")
     disclosed_on = day_box("開示を受けた日", required=False)
     disclosure = EarlierRequestField(
         label="元の開示請求の番号",
@@ -88,19 +88,18 @@ class RequestForm(ConditionalForm):
         self.fields["requester_kind"].queryset = RequesterKind.objects.filter(
             chosen | Q(pk__in=RequesterKind.objects.as_of(today))
         )
+        self.reveal("intake", "post", [Intake.POST])
         self.optional_notes = {"proofs": "窓口での請求は必須"}
         self._papers = {str(kind.pk): kind for kind in ProofKind.objects.all()}
+        names = {key: kind.name for key, kind in self._papers.items()}
+        expiring = [key for key, kind in self._papers.items() if kind.fresh_days is not None]
         columns = [
-            Column("kind", "書類", needed=True, choices={key: kind.name for key, kind in self._papers.items()}),
-            Column("seen_on", "確認した日", is_date=True),
-            Column("made_on", "書類の作成日", is_date=True),
+            Column("kind", "書類", needed=True, choices=names, asking=expiring),
+            Column("seen_on", "確認した日", is_date=True, rare_case="請求の日以外に確認した"),
+            Column("made_on", "書類の作成日", is_date=True, is_follow_up=True),
         ]
         self.fields["proofs"] = RowsFormField(
-            label="確認した書類",
-            columns=columns,
-            blank_rows=3,
-            help_text="書類の写しは保存しません。確認した日が空欄のときは、請求のあった日とします。作成日は、委任状、戸籍謄本などの場合に入力します。"
-            "郵送の請求には、住民票の写し等も必要です。",
+            label="確認した書類", columns=columns, help_text="書類の写しは保存しません。"
         )
 
     ASKED_LATER: tuple[str, ...] = ("is_late_checked",)
@@ -137,6 +136,7 @@ class ReceiveRequestForm(PersonFields, RequestForm):
     """請求の受付."""
 
     GROUPS = (
+        *RequestForm.GROUPS,
         ("principal", "本人（代理人による請求）", ("principal_name", "principal_address")),
         ("disclosed", "請求の対象となる開示", ("disclosed_on", "disclosure", "information")),
         ("wishes", "開示の実施の希望", ("wished_method", "wished_on")),
@@ -163,10 +163,11 @@ class ReceiveRequestForm(PersonFields, RequestForm):
         self.fields["received_on"].initial = today
         self.fields["kind"].choices = _kinds(today)
         _hide_unused_kinds(self)
-        self.fields["kind"].widget.asks = _ASKED_BY_KIND
+        self.reveal("kind", "wishes", [RequestKind.DISCLOSURE])
+        self.reveal("kind", "disclosed", [RequestKind.CORRECTION, RequestKind.SUSPENSION])
         who = self.fields["requester_kind"]
         kinds = list(who.queryset)
-        who.widget.asks = {str(one.pk): "principal" for one in kinds if one.is_representative}
+        self.reveal("requester_kind", "principal", [one.pk for one in kinds if one.is_representative])
         who.initial = next((one.pk for one in kinds if not one.is_representative), None)
         self.fields["department"] = asked = ReferRequestForm(on=today).fields["first"]
         asked.label, asked.required, asked.help_text = "照会する課", False, "選択すると、受付と同時に照会します。"

@@ -7,13 +7,13 @@ from typing import Any
 from django import forms
 
 from common.explicit_answers import ask, was_asked
+from common.follow_ups import AskingRadios
 from common.regime import Regime
 from common.wareki import format_date
 from disclosures.cases import related_rows
-from disclosures.cases.forms.conditional import AskingRadios, ConditionalForm
 from disclosures.cases.forms.parts import RemoveActForm, phrases_of
 from disclosures.cases.special_rules import is_barred
-from disclosures.decisions.outcomes import REASONED, SHOWING, outcomes_of, under_revision
+from disclosures.decisions.outcomes import REASONED, SHOWING, WITHHOLDING, outcomes_of, under_revision
 from disclosures.decisions.services.deciding import Particulars, Scope
 from disclosures.decisions.services.documents import PARTIAL_NEEDS_PARTS, grounds_of, parts_of, undecided_rows
 from disclosures.kinds import RequestKind
@@ -29,6 +29,7 @@ from disclosures.models import (
     Unheard,
 )
 from organization.models import Department, DepartmentKind
+from web.conditional import ConditionalForm
 from web.forms import CaseForm, Section, day_box, text_box
 
 _PART_HELP = "文書の単位で区分できないときに入力します。請求の全部が対象のときは、文書を選択せず、空欄にします。"
@@ -110,6 +111,7 @@ class DecideRequestForm(ScopeForm, ConditionalForm):
     field_order = ("kind", "documents", "part", "leaves_rest", "phrase", "reason", "decided_on")
 
     GROUPS: tuple[tuple[str, str, tuple[str, ...]], ...] = (
+        ("reason", "", ("phrase", "reason")),
         ("titles", "開示しない文書", ("names_titles",)),
         ("wishes", "開示の実施", ("is_as_wished",)),
         ("transfer", "移送", ("transferred_to", "conferred_on")),
@@ -132,7 +134,12 @@ class DecideRequestForm(ScopeForm, ConditionalForm):
             barred.add(OutcomeKind.PARTIAL)
         self.partial_needs = PARTIAL_NEEDS_PARTS if OutcomeKind.PARTIAL in words and not self.parts else ""
         self.fields["kind"].widget.barred = frozenset(barred)
-        self.fields["kind"].widget.asks = dict.fromkeys(SHOWING, "wishes") | {OutcomeKind.TRANSFERRED: "transfer"}
+        self.reveal("kind", "wishes", SHOWING)
+        self.reveal("kind", "reason", words.keys() - SHOWING)
+        self.reveal("kind", "titles", [OutcomeKind.REFUSED])
+        self.reveal("kind", "parts", WITHHOLDING)
+        self.reveal("kind", "absent", WITHHOLDING)
+        self.reveal("kind", "transfer", [OutcomeKind.TRANSFERRED])
         needing = "、".join(label for kind, label in words.items() if kind in REASONED)
         self.optional_notes = ScopeForm.optional_notes | {"reason": f"{needing}のときは必須"}
         self.optional_notes |= dict.fromkeys(("transferred_to", "conferred_on"), "移送書に記載")

@@ -3,6 +3,7 @@
 import re
 import unicodedata
 from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import dataclass
 from typing import Any
 
 from django import forms
@@ -15,7 +16,7 @@ from incidents.models import Certainty, Counted, Quantity
 from incidents.models.quantities import PERSONS, person_rows, split_breakdown, total_persons
 from web.forms import CaseForm, text_box
 
-SPARE_ROWS = 6  # the stylesheet shows one at a time
+SPARE_ROWS = 6  # that 「…を追加」 can give without a script
 _MOST_ROWS = 100
 _COLUMNS = ("kind", "what", "value", "unit", "certainty")
 # A further row prints as it is typed, so it has no qualifier until one is chosen.
@@ -38,8 +39,7 @@ class CountField(forms.IntegerField):
     """A positive number, in either width and with or without the commas of thousands."""
 
     def __init__(self, label: str, **options: Any) -> None:
-        # The stylesheet tells an empty field by its placeholder.
-        widget = forms.TextInput(attrs={"inputmode": "numeric", "placeholder": " "})
+        widget = forms.TextInput(attrs={"inputmode": "numeric"})
         out_of_range = f"{label}は、1以上{figures.MOST:,}以下にしてください。"
         messages = {
             "invalid": f"{label}は、数字だけで入力してください。例：1450",
@@ -64,6 +64,26 @@ class CountField(forms.IntegerField):
         return super().to_python(value)
 
 
+@dataclass(frozen=True)
+class CountRow:
+    """The fields of one further row."""
+
+    number: int
+    fields: list[BoundField]
+
+    @property
+    def label_prefix(self) -> str:
+        return f"{self.number}行目の"
+
+    @property
+    def is_used(self) -> bool:
+        return any(field.value() or field.errors for field in self.fields)
+
+    @property
+    def is_spare(self) -> bool:
+        return self.number > 1 and not self.is_used
+
+
 class CountForm(CaseForm):
     """After `ask_counts`, `cleaned_data` has the affected figures as "quantities" and the handled ones as "handled".
 
@@ -71,6 +91,7 @@ class CountForm(CaseForm):
     """
 
     count_names: Sequence[str] = ()
+    most_count_rows = _MOST_ROWS
 
     def ask_counts(self, stored: Iterable[Quantity] = ()) -> None:
         """Add the fields, filled in from the incident's present rows."""
@@ -98,20 +119,14 @@ class CountForm(CaseForm):
         return [field for field in super().first_fields if field.name not in self.count_names[1:]]
 
     @property
-    def count_rows(self) -> list[dict[str, Any]]:
-        """Return each further row's bound fields, and whether anything stands in it."""
-        rows = []
-        for number in self.row_numbers:
-            fields = {column: self[f"count_{number}_{column}"] for column in _COLUMNS}
-            is_used = any(fields[column].value() for column in ("kind", "what", "value", "unit"))
-            rows.append(
-                {"fields": fields.values(), "is_used": is_used or any(field.errors for field in fields.values())}
-            )
-        return rows
+    def count_rows(self) -> list[CountRow]:
+        return [
+            CountRow(number, [self[f"count_{number}_{column}"] for column in _COLUMNS]) for number in self.row_numbers
+        ]
 
     @property
     def has_count_rows(self) -> bool:
-        return any(row["is_used"] for row in self.count_rows)
+        return any(row.is_used for row in self.count_rows)
 
     @property
     def has_new_counts(self) -> bool:

@@ -4,7 +4,7 @@ from typing import Any
 
 from django import forms
 
-from incidents.cases.forms.follow_ups import FollowUpField, require_answer
+from common.follow_ups import FollowUpField, require_answer
 from incidents.cases.services.items import ItemChange, items_differ
 from incidents.models import Incident
 from web.forms import CaseForm

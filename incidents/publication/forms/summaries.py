@@ -4,7 +4,7 @@ from typing import Any
 
 from django import forms
 
-from incidents.cases.forms.follow_ups import FollowUpField, require_answer
+from common.follow_ups import FollowUpField, require_answer
 from incidents.models import Incident
 from incidents.publication.corrections import doubtful_facts, summary_facts
 from incidents.publication.services.publishing import is_published

@@ -1,0 +1,89 @@
+"""Questions that a form shows only once they apply.
+
+A choice reveals what follows it by the stylesheet alone (static/css/forms.css): its option carries numbers in
+`data-asks`, and a later sibling of its field carries one of them in `data-asked`. Whether a text differs from the
+stored one is beyond a stylesheet, so a `FollowUpField` is revealed by a script, or else by saving.
+"""
+
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass
+from typing import Any, TypeVar
+
+from django import forms
+from django.core.exceptions import ValidationError
+
+MOST_FOLLOW_UPS = 8  # the numbers that the stylesheet knows
+
+FieldType = TypeVar("FieldType", bound=forms.Field)
+
+
+class AskingWidget(forms.widgets.ChoiceWidget):
+    """`asks` gives, for a choice's value, the numbers of the follow-ups that it reveals, separated by spaces."""
+
+    asks: Mapping[str, str] = {}
+
+    def create_option(self, name: str, value: object, *args: Any, **kwargs: Any) -> dict[str, Any]:
+        option = super().create_option(name, value, *args, **kwargs)
+        if str(value) in self.asks:
+            option["attrs"]["data-asks"] = self.asks[str(value)]
+        return option
+
+
+class AskingSelect(AskingWidget, forms.Select):
+    """A select whose choices reveal follow-ups."""
+
+
+class AskingRadios(AskingWidget, forms.RadioSelect):
+    """Radio buttons whose choices reveal follow-ups. Those in `barred` cannot be chosen."""
+
+    barred: frozenset[str] = frozenset()
+
+    def create_option(self, name: str, value: object, *args: Any, **kwargs: Any) -> dict[str, Any]:
+        option = super().create_option(name, value, *args, **kwargs)
+        option["attrs"]["disabled"] = str(value) in self.barred
+        return option
+
+
+def keep_in_view_once_typed(field: forms.Field) -> None:
+    """The stylesheet tells by a blank placeholder that a follow-up holds text, and then never hides it."""
+    if isinstance(field.widget, forms.TextInput | forms.Textarea):
+        field.widget.attrs["placeholder"] = " "
+
+
+@dataclass(frozen=True)
+class RareHelp:
+    """Help that stands folded under its field, behind the name of the `case` that it concerns."""
+
+    case: str
+    text: str
+
+
+def with_rare_help(field: FieldType, case: str, text: str) -> FieldType:
+    vars(field)["rare_help"] = RareHelp(case, text)
+    return field
+
+
+class FollowUpField(forms.ChoiceField):
+    """The page's script shows it as soon as a field that it `follows` changes. Without script, saving does.
+
+    Each of `follows` is a field's name, or `name=value` where only a change to that value counts.
+    """
+
+    def __init__(self, label: str, choices: Sequence[tuple[str, str]], follows: Sequence[str], help_text: str) -> None:
+        super().__init__(
+            label=label,
+            choices=choices,
+            required=False,
+            widget=forms.RadioSelect(attrs={"class": "boxes-v"}),
+            help_text=help_text,
+        )
+        self.template_name = "ui/_follow_up.html"
+        self.follows = " ".join(follows)
+        self.applies = False
+
+
+def require_answer(form: forms.BaseForm, name: str, question: str) -> None:
+    """In `clean`, show the follow-up, and hold the form back until it is answered."""
+    vars(form.fields[name])["applies"] = True
+    if form.cleaned_data.get(name) == "":
+        form.add_error(name, ValidationError(question, code="question"))

@@ -5,9 +5,9 @@ from dataclasses import replace
 
 from django.urls import reverse
 
-from disclosures.appeals import hearing_steps
+from disclosures.appeals import hearing_steps, searches
 from disclosures.appeals.bundles import LEADS
-from disclosures.appeals.decisions import notice_of, result_words
+from disclosures.appeals.decisions import documents_of, notice_of, result_words
 from disclosures.appeals.notices import owed
 from disclosures.appeals.proceedings import lateness, open_order, pending, why_moot
 from disclosures.appeals.rules import NOTICES, as_ruled, not_carried_out, overturns
@@ -15,13 +15,14 @@ from disclosures.appeals.stays import last_stay, open_application
 from disclosures.appeals.waits import AppealWait, Expected, paper_stages, public_notice_wait, waits_of
 from disclosures.cases import related_rows
 from disclosures.cases.steps.codes import StepCode
+from disclosures.cases.steps.handling import awaiting_answers
 from disclosures.cases.steps.progress import Progress, day_text
 from disclosures.kinds import RequestKind
 from disclosures.letters.gaps import why_barred
 from disclosures.letters.subjects import PARTY_LETTERS, REPEATED, Subject
 from disclosures.models import Appeal, AppealParty, Letter, LetterKind, LetterStatus
 from dispatches.models import UNDELIVERED
-from web.steps import Button, Step, Wait, awaited, current
+from web.steps import Button, Link, Step, Wait, awaited, current
 
 _NAMED = (LetterKind.ORDER, LetterKind.DEFENCE, LetterKind.RULING)
 
@@ -62,7 +63,7 @@ def _steps(progress: Progress, appeal: Appeal) -> Iterator[Step]:
         yield Step("裁決", note=moot, links=links, button=progress.button("裁決を入力", "rule_appeal", appeal.pk))
     else:
         links = progress.links("答申を経ない場合（却下、全部認容）", "rule_appeal", appeal.pk)
-        yield Step("裁決", note="答申の後に行います。", links=links)
+        yield Step("裁決", links=links)
 
 
 def _effect(appeal: Appeal) -> str:
@@ -171,7 +172,7 @@ def _consultation(progress: Progress, appeal: Appeal) -> Iterator[Step]:
     elif is_running and appeal.consulted_on:
         yield from _waits(progress, appeal, Expected.REPORT)
     elif is_running:
-        yield Step("審査会の答申", note="諮問の後に登録します。")
+        yield Step("審査会の答申")
 
 
 def _notices(progress: Progress, appeal: Appeal, *kinds: LetterKind) -> Iterator[Step]:
@@ -180,7 +181,7 @@ def _notices(progress: Progress, appeal: Appeal, *kinds: LetterKind) -> Iterator
         for subject in progress.subjects(kind, appeal=appeal):
             if (party := subject.party) is None:
                 continue
-            title = f"{NOTICES[field]}（{party.get_role_display()}）"
+            title = f"{NOTICES[field]}（{party.get_role_display()}{'の代理人' if party.agent_name else ''}）"
             if kind == LetterKind.CONSULTATION_TOLD and not appeal.consulted_on:
                 yield from _companion(progress, title, subject)
                 continue
@@ -225,6 +226,8 @@ def _public_notice(progress: Progress, sending: Step, party: AppealParty, wait: 
 
 def _resending(progress: Progress, step: Step, letter: Letter, party: AppealParty) -> Step:
     address = ("look_at_requester",) if party.is_requester else ("edit_party_address", party.pk)
+    if party.agent_name:
+        address = ("edit_party_agent", party.pk)
     links = [
         *progress.links("住所を編集", *address),
         *progress.links("再送の送付書をPDF出力", "print_address", letter.pk),
@@ -233,6 +236,33 @@ def _resending(progress: Progress, step: Step, letter: Letter, party: AppealPart
     button = Button("再送を登録", reverse("record_sending", args=[letter.dispatch_key]))
     note = "返戻されました。住所を確認し、発出した裁決書に新しい送付書を添えて再送します。"
     return replace(step, note=note, links=links, button=button if "issue_letter" in progress.may else None)
+
+
+def _answers(progress: Progress) -> Iterator[Step]:
+    if referrals := searches.awaited_referrals(progress.case):
+        links = [Link(referral.department.name, referral.get_absolute_url()) for referral in referrals]
+        step = Step("裁決の後の照会", links=links, due=min(referral.due_on for referral in referrals))
+        yield awaiting_answers(progress, step, referrals)
+
+
+def _is_searched(progress: Progress, appeal: Appeal) -> bool:
+    is_found = any(document.found_after_id == appeal.pk for document in progress.rows("documents"))
+    return is_found or bool(searches.referrals_after(appeal))
+
+
+def _decision_to_enter(progress: Progress, appeal: Appeal) -> Iterator[Step]:
+    """A quashed decision that named no documents leaves them to be found first."""
+    title = "裁決に基づく決定"
+    if searches.awaited_referrals(progress.case):
+        yield Step(title)
+        return
+    is_disclosure = progress.case.kind == RequestKind.DISCLOSURE
+    if is_disclosure and not (documents_of(appeal) or searches.referrals_after(appeal)):
+        links = progress.links("照会せずに文書を入力", "edit_documents")
+        if button := progress.button("所管課に照会", "refer_request"):
+            note = "裁決に従って、対象文書を改めて特定します。"
+            yield Step("裁決の後の照会", note=note, links=links, button=button)
+    yield Step(title, button=progress.button("決定を入力", "redecide_appeal", appeal.pk))
 
 
 def _new_decision(progress: Progress, appeal: Appeal) -> Iterator[Step]:
@@ -244,15 +274,18 @@ def _new_decision(progress: Progress, appeal: Appeal) -> Iterator[Step]:
     is_owed = not is_barred and progress.case.appeals.filter(not_carried_out(), pk=appeal.pk).exists()
     status = LetterStatus.DRAFT if is_owed else LetterStatus.ISSUED
     begun = [one for one in subjects if progress.letter(one, status) or progress.letter(one, LetterStatus.ISSUED)]
+    if appeal == searches.redeciding(progress.case):
+        yield from _answers(progress)
     if appeal.new_kind:
         links = [] if notice_of(appeal) else progress.links("決定を修正", "redecide_appeal", appeal.pk)
         words = result_words(appeal.outcome, appeal.new_kind) + "の案" * appeal.has_draft
         note = day_text(appeal.new_decided_on) if appeal.new_decided_on else "通知書の決裁日に決定します。"
         yield Step(f"裁決に基づく決定（{words}）", done=True, note=note, links=links)
     is_to_enter = not appeal.new_kind and (len(subjects) > 1 or progress.case.kind == RequestKind.DISCLOSURE)
-    if is_owed and not begun and is_to_enter:
-        yield Step("裁決に基づく決定", button=progress.button("決定を入力", "redecide_appeal", appeal.pk))
-        yield Step(title, note="決定の内容から通知書を作成します。")
+    is_searched = appeal == searches.redeciding(progress.case) and _is_searched(progress, appeal)
+    if is_owed and ((is_to_enter and not begun) or (is_searched and not appeal.new_kind)):
+        yield from _decision_to_enter(progress, appeal)
+        yield Step(title)
     elif appeal.new_notified_on and not begun:
         yield Step(title, done=True, note=day_text(appeal.new_notified_on))
     else:

@@ -7,6 +7,7 @@ from django.db.models import Exists, OuterRef, Q, QuerySet, Subquery
 from django.db.models.functions import Coalesce
 from django.urls import reverse
 
+from disclosures.appeals import searches
 from disclosures.appeals.deeds import first_deed, next_deed, paper_fields, unsent_notices
 from disclosures.appeals.notices import owed
 from disclosures.appeals.proceedings import open_oral_hearing, owes_forwarding, why_moot
@@ -79,7 +80,7 @@ class AppealsUnderWay(TaskSource):
 
     def rows(self) -> QuerySet:
         decided = DisclosureRequest.objects.filter(~Q(status=RequestStatus.OPEN) | ~deadline_runs(), erased_on=None)
-        return decided.filter(pk__in=_open_appeals().values("case"))
+        return decided.filter(pk__in=open_appeals().values("case"))
 
     def read(self, rows: QuerySet) -> QuerySet:
         """An appeal that was only received waits for nobody, so its rows need not be read."""
@@ -92,7 +93,8 @@ class AppealsUnderWay(TaskSource):
         # A request that is open again has a decision to make, whatever its appeal waits for.
         begun = [case for case in items if case.has_begun and case.status != RequestStatus.OPEN]
         related_rows.prefetch(begun, "appeals", "appeal_parties", "appeal_events", "letters", "outcomes")
-        open_keys = set(_open_appeals().filter(case__in=begun).values_list("pk", flat=True))
+        related_rows.prefetch(list(filter(searches.redeciding, begun)), "referrals")
+        open_keys = set(open_appeals().filter(case__in=begun).values_list("pk", flat=True))
         fields: dict[DisclosureRequest, dict[str, Any]] = {
             case: {"verb": first_deed(case), "state": ("submitted", "対応中")} for case in items
         }
@@ -102,7 +104,7 @@ class AppealsUnderWay(TaskSource):
         return [self.line(case, **fields[case]) for case in items]
 
 
-def _open_appeals() -> QuerySet:
+def open_appeals() -> QuerySet:
     unserved_appeals = AppealParty.objects.standing().filter(unserved()).values("appeal")
     appeals = Appeal.objects.standing().exclude(only_counted())
     return appeals.filter(Q(ruled_on=None) | not_carried_out() | Q(pk__in=unserved_appeals))
@@ -111,6 +113,11 @@ def _open_appeals() -> QuerySet:
 def _fields_of_row(case: DisclosureRequest, appeals: list[Appeal], today: date) -> dict[str, Any]:
     """Return what the office has to do in these open appeals, or else whom they wait for."""
     waits: list[AppealWait] = []
+    if not any(map(unsent_notices, appeals)) and (referrals := searches.awaited_referrals(case)):
+        due_on = min(referral.due_on for referral in referrals)
+        detail = "裁決に基づく決定のため、所管課の回答を待っています。"
+        fields = {"verb": "所管課に回答を督促する", "detail": detail, "day": due_on, "target": due_on}
+        return fields | {"is_awaited": today <= due_on}
     for appeal in appeals:
         if paper_stages(appeal) == {Approval.REQUESTED}:
             continue

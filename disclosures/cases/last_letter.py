@@ -46,7 +46,7 @@ def closing_fields(letter: Letter, on: date) -> dict[str, forms.Field]:
         is_last = is_last_notice(letter.outcome)
     else:
         is_last = letter.kind == LetterKind.RULING and _is_last_service(letter)
-    if not is_last or _has_other_letters(letter):
+    if not is_last or has_open_letters(letter.case, besides=letter):
         return {}
     return {"retention_years": years_field(letter.case)}
 
@@ -71,8 +71,8 @@ def _lacks_only(case: DisclosureRequest, point: str) -> bool:
     return refusals(case) == [_REFUSALS[point]]
 
 
-def _has_other_letters(letter: Letter) -> bool:
-    others = [other for other in related_rows.every(letter.case, "letters") if other.pk != letter.pk]
+def has_open_letters(case: DisclosureRequest, besides: Letter | None = None) -> bool:
+    others = [letter for letter in related_rows.every(case, "letters") if letter != besides]
     return any(other.status == LetterStatus.DRAFT or other.stage in (Status.ISSUED, UNDELIVERED) for other in others)
 
 

@@ -6,6 +6,8 @@ from django.db.models import Model
 from django.urls import reverse
 
 from common.wareki import format_date
+from disclosures.appeals import searches
+from disclosures.appeals.rules import IN_THE_PROCEEDINGS, parties_of
 from disclosures.appeals.stays import is_stayed
 from disclosures.cases.steps.progress import Progress
 from disclosures.deadlines.notices import left_on
@@ -13,7 +15,7 @@ from disclosures.decisions.outcomes import is_decided_in_full, under_revision, w
 from disclosures.execution.plans import Plan
 from disclosures.execution.services.returns import is_posted
 from disclosures.kinds import RequestKind
-from disclosures.models import ENDINGS, Appeal, Letter, LetterKind, Method, Outcome, OutcomeKind, Referral
+from disclosures.models import ENDINGS, Appeal, AppealParty, Letter, LetterKind, Method, Outcome, OutcomeKind, Referral
 from disclosures.requesters.services.representation import may_lose_authority
 from dispatches.desk import Bend
 from dispatches.models import UNDELIVERED
@@ -35,6 +37,8 @@ def _is_undecided(now: Progress) -> bool:
 
 
 def _answers(now: Progress) -> list[Referral]:
+    if appeal := searches.redeciding(now.case):
+        return [one for one in searches.referrals_after(appeal) if one.answered_on]
     decided = {one.referral_id for one in now.rows("documents") if one.outcome_id}
     return [one for one in now.rows("referrals") if one.answered_on and one.pk not in decided]
 
@@ -58,6 +62,10 @@ def _untold(now: Progress) -> list[Outcome]:
 
 def _pending(now: Progress) -> list[Appeal]:
     return [one for one in now.appeals if one.ruled_on is None]
+
+
+def _represented(now: Progress) -> list[AppealParty]:
+    return [party for appeal in _pending(now) for party in parties_of(appeal) if party.role in IN_THE_PROCEEDINGS]
 
 
 def _has_postings(now: Progress) -> bool:
@@ -91,7 +99,12 @@ BENDS = (
          lambda now: all(one.corrected_on for one in now.rows("corrections"))),
     Bend("ask_third_party", "第三者の情報が含まれている", "第三者への意見照会",
          lambda now: now.case.kind == RequestKind.DISCLOSURE),
-    Bend("refer_request", "他の課にも文書がある", "照会先の追加", lambda now: bool(now.rows("referrals"))),
+    Bend("refer_request", "他の課にも文書がある", "照会先の追加",
+         lambda now: now.is_open and bool(now.rows("referrals"))),
+    Bend("refer_request", "裁決を受けて、文書を改めて探す", "所管課への照会", lambda now: not now.is_open),
+    Bend("edit_documents", "回答を待たずに、文書を入力する", "対象文書の入力",
+         lambda now: now.is_open and bool(now.rows("referrals")) and not now.rows("documents")),
+    Bend("edit_documents", "裁決の後に、文書が見つかった", "対象文書の追加", lambda now: not now.is_open),
     Bend("return_referral", "所管課の回答が不十分である", "回答の差戻し", _answers),
     Bend("decide_request", "移送をする、通知書を別に作成する", "決定のみの登録"),
     Bend("notify_outcome", "決定を別の方法で通知した", "通知日の登録", _untold),
@@ -122,6 +135,7 @@ BENDS = (
     Bend("stay_disclosure", "第三者の審査請求により、開示を停止する", "執行停止",
          lambda now: [one for one in _pending(now) if one.is_by_third_party and not is_stayed(one)]),
     Bend("lift_stay", "審理中に、開示の停止を解除する", "執行停止の解除", lambda now: filter(is_stayed, now.appeals)),
+    Bend("edit_party_agent", "審査請求の代理人が付いた、代わった", "代理人の登録", _represented),
     Bend("withdraw_appeal", "審査請求人が審査請求を取り下げた", "審査請求の取下げ", _pending),
     Bend("reopen_request", "閲覧の後に、写しの申出があった", "終了を取り消してから申出の登録", _may_want_copies),
     Bend("reopen_request", "終了した請求の処理を再開する", "終了の取消し"),
@@ -132,5 +146,7 @@ def link_to(action: str, row: Model) -> tuple[str, str]:
     """The name and the URL of a bend's row."""
     if isinstance(row, Referral):
         return row.department.name, reverse(action, args=[row.pk])
+    if isinstance(row, AppealParty):
+        return row.get_role_display(), reverse(action, args=[row.case_id, row.pk])
     name = f"{format_date(row.filed_on)}受付" if isinstance(row, Appeal) else words_of(cast(Outcome, row))
     return name, reverse(action, args=[row.case_id, row.pk])  # type: ignore[attr-defined]

@@ -193,6 +193,11 @@ class Draft:
         return about and f"{about}「写しの確認」の画面で、墨塗りを修正するか、理由を入力して確認済にしてください。"
 
     @property
+    def is_begun(self) -> bool:
+        """Return whether somebody has done more than attach its original."""
+        return self.latest is not None or self.document.edits.exists()
+
+    @property
     def handed(self) -> list[Copy]:
         """The versions that left the office."""
         return list(self.document.copies.filter(HANDED).distinct().select_related("execution"))

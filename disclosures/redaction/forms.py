@@ -14,6 +14,7 @@ from disclosures.models import Document, Ground, Outcome, Phrase, Tone
 from disclosures.redaction import handover
 from disclosures.redaction.check_forms import ConfirmPagesForm
 from disclosures.redaction.marks import MM
+from disclosures.redaction.needs import needs_redaction
 from disclosures.redaction.storage import MOST_BYTES, MOST_PAGES
 from files.blackout.geometry import TURNS, Box
 from files.errors import TooLarge
@@ -236,7 +237,7 @@ class PreparedCopyMixin(forms.Form):
 
     def offer_copies(self, outcome: Outcome, user: Any) -> None:
         """Add the field `prepared` where there is any. An approved copy is chosen; a flattened one may be another's."""
-        self.drafts = handover.drafts_of(outcome)
+        self.drafts = [one for one in handover.drafts_of(outcome) if needs_redaction(one.document) or one.is_begun]
         self.offers = {one.copy.digest: one for one in reversed(list(handover.offers(self.drafts, user)))}
         if not self.offers and not self.data.get("prepared"):
             return

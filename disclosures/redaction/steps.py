@@ -7,8 +7,9 @@ from django.urls import reverse
 from disclosures.cases.steps.codes import StepCode
 from disclosures.cases.steps.progress import Progress
 from disclosures.kinds import RequestKind
-from disclosures.models import CopyState, OutcomeKind
+from disclosures.models import CopyState
 from disclosures.redaction.drafts import Draft
+from disclosures.redaction.needs import leaves_as_file, needs_redaction
 from web.steps import Button, Link, Step
 
 _TITLE = "写しの作成"
@@ -23,10 +24,9 @@ def copies(progress: Progress) -> Iterator[Step]:
     attached = {one.document_id for one in progress.rows("originals")}
     named = {document: f"文書{number}" for number, document in enumerate(documents, 1)}
     drafts = [Draft(one) for one in documents if one.pk in attached]
-    drafts = [one for one in drafts if not one.basis.obstacle]
+    drafts = [one for one in drafts if not one.basis.obstacle and _is_wanted(one)]
     bare = [one for one in documents if one.pk not in attached and one.outcome_id in (None, *awaited)]
-    shown_in_full = {outcome.pk for outcome in progress.outcomes if outcome.kind == OutcomeKind.FULL}
-    bare = [row for row in bare if row.outcome_id not in shown_in_full and (row.pages or not row.discs)]
+    bare = [row for row in bare if needs_redaction(row) and (row.pages or not row.discs)]
     links = [Link(f"{named[one.document]}（{one.state[1]}）", one.url) for one in drafts]
     links += [Link(f"{named[one]}（原本なし）", reverse("view_document", args=[one.pk])) for one in bare]
     left = [one for one in drafts if one.copy is None or one.copy.state != CopyState.APPROVED]
@@ -41,3 +41,7 @@ def copies(progress: Progress) -> Iterator[Step]:
         note = "原本を添付すると、この画面で墨塗りができます。紙で作成するときは不要です。"
         button = Button("原本を添付", links[0].url)
         yield Step(_TITLE, code=StepCode.ORIGINALS, optional=True, note=note, links=links[1:], button=button)
+
+
+def _is_wanted(draft: Draft) -> bool:
+    return needs_redaction(draft.document) or leaves_as_file(draft.document) or draft.is_begun

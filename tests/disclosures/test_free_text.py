@@ -242,6 +242,7 @@ WALKS = [
     (at.appealed, "record_appeal_event case appeal", {"due_on": LATER}),
     (at.appealed, "remove_appeal case appeal"),
     (JOINED, "edit_party_address case row"),
+    (JOINED, "edit_party_agent case row"),
     (JOINED, "remove_participant case row"),
     (at.order_told, "remove_appeal_event case appeal_events"),
     (at.contested, "stay_disclosure case appeal"),

@@ -77,6 +77,7 @@ def _carried_out():
             "notify_party",
             "remove_participant",
             "edit_party_address",
+            "edit_party_agent",
             "begin_public_notice",
             "complete_public_notice",
         ),

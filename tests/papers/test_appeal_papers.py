@@ -67,6 +67,7 @@ PARTY = Fields(
     left_out={INTERNAL: "joined_on reply_by"},
     steers={
         CHOOSES: "role third_party opposes",
+        "the party has no 代理人": "agent_name agent_postcode agent_address",
         STAGE: "order_told_on defence_told_on stay_told_on stay_end_told_on conclusion_told_on change_told_on "
         "consultation_told_on ruling_told_on disclosure_told_on",
     },
@@ -93,6 +94,13 @@ def appeal_rows(*events, **values):
         days = {"happened_on": date(2024, 8, 13 + 3 * place), "due_on": date(2024, 9, 2)}
         rows[kind] = row(AppealEvent, case, appeal=appeal, kind=kind, **days)
     return rows | {"appeal": appeal, "party": party}
+
+
+def represented():
+    rows = appeal_rows("order", is_by_third_party=True)
+    rows["party"].seal(agent_name="見本　太郎")
+    changed(rows["party"])
+    return rows
 
 
 def refused_without_titles():
@@ -144,6 +152,14 @@ TOLD_CONSULTATION = APPEAL.but(shown="consultation_number consulted_on")
 NO_FILING_DAY = {OTHER_PAPER: "filed_on"}
 VARIANTS = [
     paper("order", lambda: appeal_rows("order"), order=DEADLINE),
+    paper(
+        "order",
+        represented,
+        "to a 代理人",
+        order=DEADLINE,
+        identity=UNNAMED,
+        party=PARTY.but(shown="agent_name agent_postcode agent_address", left_out={OTHER_PAPER: "address"}),
+    ),
     paper("defence", lambda: appeal_rows("period"), period=DEADLINE.but(left_out={INTERNAL: "note"}), **ARGUING),
     paper(
         "defence",

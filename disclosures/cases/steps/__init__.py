@@ -6,13 +6,14 @@ from datetime import date
 
 from disclosures.appeals import steps as appeals
 from disclosures.cases.steps import afterwards, handling, handover
+from disclosures.cases.steps.codes import StepCode
 from disclosures.cases.steps.progress import Progress
 from disclosures.cases.steps.waits import with_work_first
 from disclosures.deadlines.office_days import OfficeDays
 from disclosures.models import DisclosureRequest
 from disclosures.redaction import steps as redaction
 from disclosures.requesters.steps import own_wish
-from web.steps import Step
+from web.steps import Step, awaited
 
 
 def steps_of(case: DisclosureRequest, may: Collection[str], today: date, *, compares: bool = True) -> list[Step]:
@@ -36,11 +37,21 @@ def steps_of(case: DisclosureRequest, may: Collection[str], today: date, *, comp
         *appeals.appeals(progress),
         *handover.execution_after_ruling(progress),
         *(recipients if is_ruled else []),
-        *afterwards.closing(progress),
     ]
+    steps = _without_early_reasons(steps)
+    steps += afterwards.closing(progress, is_next=awaited(steps) is None)
     steps = handover.with_copies_in_sending(with_work_first(steps, today))
     count = OfficeDays().countdown
     return [replace(step, count=count) if step.due else step for step in steps]
+
+
+def _without_early_reasons(steps: list[Step]) -> list[Step]:
+    """The decision need not say what it waits for while an earlier step shows that."""
+    first = awaited(steps)
+    return [
+        replace(step, note="") if step.code == StepCode.DECIDE and not step.button and step is not first else step
+        for step in steps
+    ]
 
 
 def steps_after_notice(case: DisclosureRequest, may: Collection[str], today: date) -> list[Step]:

@@ -30,7 +30,7 @@ def notices(progress: Progress) -> Iterator[Step]:
     """The letters of each decision: to the body that takes the case over, to the requester, to who objected."""
     decisions = [row for row in progress.outcomes if row.kind not in ENDINGS]
     if not decisions and progress.is_open:
-        yield Step("決定の通知", code=StepCode.NOTICE, note="決定の内容から通知書を作成します。")
+        yield Step("決定の通知", code=StepCode.NOTICE)
     for outcome in decisions:
         is_owed = not progress.is_closed and progress.case.lapsed_on is None
         for step in _notices_of(progress, outcome, is_one_of_several=len(decisions) > 1):
@@ -118,24 +118,24 @@ def _remedy(progress: Progress, remedy: Remedy) -> Step:
     return Step(title, note="情報を保有する課に実施を依頼し、その日を登録します。", button=button)
 
 
-def closing(progress: Progress) -> Iterator[Step]:
-    """終了, and after the retention period the erasure."""
+def closing(progress: Progress, *, is_next: bool) -> Iterator[Step]:
+    """終了, and after the retention period the erasure. What bars it is said only where no earlier step does."""
     case = progress.case
     if case.closed_on is not None:
         yield Step("終了", done=True, note=day_text(case.closed_on))
         if first := erasable_from(case):
             yield _erasure(progress, f"保存年限は{case.retention_years}年です。{day_text(first)}から消去できます。")
     elif progress.is_open and not progress.outcomes:
-        yield Step("終了", code=StepCode.CLOSE, note="上の手順の完了後に終了できます。")
+        yield Step("終了", code=StepCode.CLOSE)
     elif points := [*refusals(case), *unfinished(case, progress.today)]:
-        yield Step(
-            "終了", code=StepCode.CLOSE, note=f"{'。'.join(points)}。", links=[*_drafts(progress), *_give_up(progress)]
-        )
+        step = Step("終了", code=StepCode.CLOSE, links=_give_up(progress))
+        yield replace(step, note=f"{'。'.join(points)}。", links=[*_drafts(progress), *step.links]) if is_next else step
     elif any(one.follows_ruling for one in progress.awaited):
-        yield Step("終了", code=StepCode.CLOSE, note="裁決に基づく開示を実施していません。", links=_give_up(progress))
+        note = "裁決に基づく開示を実施していません。" if is_next else ""
+        yield Step("終了", code=StepCode.CLOSE, note=note, links=_give_up(progress))
     else:
         button = progress.button("請求を終了", "close_request")
-        yield Step("終了", code=StepCode.CLOSE, note="保存年限を登録して終了します。", button=button)
+        yield Step("終了", code=StepCode.CLOSE, button=button)
 
 
 def _give_up(progress: Progress) -> list[Link]:

@@ -9,6 +9,7 @@ from django.urls import reverse
 from common import municipality
 from common.wareki import format_date
 from disclosures.appeals.decisions import in_force
+from disclosures.appeals.searches import awaited_referrals
 from disclosures.cases.steps.codes import StepCode
 from disclosures.cases.steps.progress import Progress, day_text
 from disclosures.cases.steps.waits import RequestWait
@@ -16,11 +17,9 @@ from disclosures.deadlines.notices import TERMS
 from disclosures.deadlines.renewals import renewals_of
 from disclosures.decisions.earlier_answers import follows_decision
 from disclosures.decisions.outcomes import draft_of, words_of
-from disclosures.decisions.services.deciding import waits
-from disclosures.decisions.services.documents import PARTIAL_NEEDS_PARTS
+from disclosures.decisions.services.deciding import is_held_by_nobody, waits
 from disclosures.decisions.services.referring import why_unanswerable
 from disclosures.execution.plans import REVIEW_AFTER
-from disclosures.kinds import RequestKind
 from disclosures.letters.subjects import letter_of
 from disclosures.models import (
     ENDINGS,
@@ -110,7 +109,8 @@ def search(progress: Progress) -> Iterator[Step]:
     referrals = progress.rows("referrals")
     documents = progress.rows("documents")
     count = len(documents)
-    awaited = [row for row in referrals if row.answered_on is None]
+    after_ruling = awaited_referrals(case)  # these have a step among those of the appeal
+    awaited = [row for row in referrals if row.answered_on is None and row not in after_ruling]
     title = "所管課への照会"
     if not referrals:
         is_needless = bool(count or progress.outcomes) or not progress.is_open
@@ -122,35 +122,34 @@ def search(progress: Progress) -> Iterator[Step]:
         due = min((row.due_on for row in awaited), default=None)
         is_needless = bool(awaited) and not progress.is_open
         step = Step(title, code=StepCode.REFER, done=not awaited, unneeded=is_needless, links=links, due=due)
-        if awaited and "answer_referral" in progress.may and municipality.last_read().has_one_officer:
-            button = Button("回答を入力", reverse("answer_referral", args=[awaited[0].pk]))
-            step = replace(step, note=f"{awaited[0].department.name}に確認した内容を入力します。", button=button)
-        elif step.is_open and progress.compares and "refer_request" in progress.may:
-            for row, words in why_unanswerable(awaited, progress.today).items():
-                removal = Link(f"{row.department.name}への照会の取消し", reverse("remove_referral", args=[row.pk]))
-                step = replace(step, note=step.note + words, links=[*step.links, removal])
-        if step.is_open and not step.button:
-            heading = f"{'、'.join(row.department.name for row in awaited)}の回答を待っています"
-            step = replace(step, wait=RequestWait(heading, due, state="回答待ち", verb="所管課に回答を督促する"))
-        yield step
+        yield awaiting_answers(progress, step, awaited) if step.is_open else step
     undecided = {row.pk for row in documents if row.outcome_id is None}
     if not (undecided or awaited) and any(row.awaits == Revision.SUPPLEMENT for row in progress.outcomes):
         links, button = progress.links("所管課に照会", "refer_request"), progress.button("文書を入力", "edit_documents")
         yield Step("追加の対象文書の特定", note="後から見つかった文書を追加します。", links=links, button=button)
-    elif count or progress.is_open:
-        note = f"{count}件　" if count else "所管課の回答から登録されます。"
-        withholds = any(part.document_id in undecided for part in progress.rows("withholdings"))
-        if progress.is_open and case.kind == RequestKind.DISCLOSURE and not withholds:
-            note += PARTIAL_NEEDS_PARTS
+    elif count or (progress.is_open and not (awaited or is_held_by_nobody(case))):
         button = progress.button("対象文書を編集" if count else "対象文書を入力", "edit_documents")
         yield Step(
             "対象文書の特定",
             code=StepCode.DOCUMENTS,
             done=bool(count) and not (awaited and progress.is_open),
             optional=True,
-            note=note,
+            note=f"{count}件" if count else "照会しないときに入力します。",
             button=button,
         )
+
+
+def awaiting_answers(progress: Progress, step: Step, awaited: list[Referral]) -> Step:
+    """Return the step as a wait for these departments, or with a button for an officer who enters their answers."""
+    if "answer_referral" in progress.may and municipality.last_read().has_one_officer:
+        button = Button("回答を入力", reverse("answer_referral", args=[awaited[0].pk]))
+        return replace(step, note=f"{awaited[0].department.name}に確認した内容を入力します。", button=button)
+    if progress.compares and "refer_request" in progress.may:
+        for row, words in why_unanswerable(awaited, progress.today).items():
+            removal = Link(f"{row.department.name}への照会の取消し", reverse("remove_referral", args=[row.pk]))
+            step = replace(step, note=step.note + words, links=[*step.links, removal])
+    heading = f"{'、'.join(row.department.name for row in awaited)}の回答を待っています"
+    return replace(step, wait=RequestWait(heading, step.due, state="回答待ち", verb="所管課に回答を督促する"))
 
 
 def answering(referrals: list[Referral], may_answer: bool) -> list[Step]:
@@ -159,7 +158,7 @@ def answering(referrals: list[Referral], may_answer: bool) -> list[Step]:
         Step(
             f"照会への回答（{row.department.name}）",
             done=row.answered_on is not None,
-            unneeded=row.answered_on is None and not may_answer,
+            unneeded=not may_answer and row.is_needless,
             note=f"{day_text(row.answered_on)}回答" if row.answered_on else f"{day_text(row.due_on)}まで",
             button=Button("照会を表示", row.get_absolute_url()),
             due=row.due_on,

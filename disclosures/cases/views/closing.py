@@ -2,22 +2,48 @@
 
 from typing import Any
 
+from django.db import transaction
 from django.http import Http404, HttpRequest, HttpResponse
 from django.views.decorators.http import require_GET
 
 from common.wareki import format_date
 from disclosures.cases import related_rows
 from disclosures.cases.forms.closing import CloseForm, EraseForm
-from disclosures.cases.last_letter import usual_years
+from disclosures.cases.last_letter import close_if_finished, usual_years, years_field
 from disclosures.cases.open_points import refusals
 from disclosures.cases.services import closing, erasing
 from disclosures.cases.sheets.erasure import CODE
 from disclosures.cases.views.answering import RequestFormView, find_request
 from disclosures.execution.accounts import accounts_of
 from disclosures.execution.handovers import documents_left
-from disclosures.models import Erasure
-from web.forms import ReasonForm, text_box
+from disclosures.models import Erasure, Outcome
+from web.forms import ReasonForm, StepForm, text_box
 from web.sheets import sheet_pdf
+
+
+class ClosingMixin(RequestFormView):
+    """Closes the request with a step that leaves nothing to do. A released POST has no retention period, so does not."""
+
+    closing_words = ""
+
+    def ends_request(self) -> bool:
+        raise NotImplementedError
+
+    def get_form(self, form_class: object = None) -> StepForm:
+        form: StepForm = super().get_form()
+        if self.ends_request():
+            form.fields["retention_years"] = years_field(self.subject)
+        return form
+
+    @transaction.atomic
+    def perform(self, form: StepForm) -> Outcome:
+        years = form.cleaned_data.pop("retention_years", None)
+        outcome: Outcome = super().perform(form)
+        self.closing_words = close_if_finished(outcome, years, self.today, self.user)
+        return outcome
+
+    def get_success_message(self, result: Outcome) -> str:
+        return super().get_success_message(result) + self.closing_words
 
 
 class CloseRequestView(RequestFormView):

@@ -6,6 +6,7 @@ from datetime import date
 from typing import Any
 
 from django.db.models import Case, CharField, OuterRef, QuerySet, Subquery, Sum, Value, When
+from django.urls import reverse
 from django.utils.functional import cached_property
 
 from common.expressions import FirstDayOfFiscalYear
@@ -128,7 +129,10 @@ class RequestListView(ListView):
 
     def get_empty(self) -> dict[str, str]:
         """A number that was given and is on no request any more says what became of it."""
-        number = read(self.values.get("q", ""))
+        typed = self.values.get("q", "")
+        number = read(typed)
+        if typed and number is None:
+            return self._not_a_number()
         if number and all(number) and rules.may(self.user, "view_request_outcome"):
             given = narrowing.of_number(DisclosureRequest.history.all(), number).values("id")
             last = DisclosureRequest.history.filter(id__in=given).order_by("history_id").last()
@@ -136,6 +140,13 @@ class RequestListView(ListView):
                 why = "受付を取り消しました" if last.history_type == "-" else f"{last.instance.number}に付け直しました"
                 return {"title": "この番号は欠番です。", "why": f"{why}。"}
         return super().get_empty()
+
+    def _not_a_number(self) -> dict[str, str]:
+        title = "この欄では、受付番号（例：R6-12）で検索します。"
+        if not rules.may(self.user, "find_requests"):
+            return {"title": title, "why": "氏名や請求の内容では検索できません。", "url": "?", "action": "条件を解除"}
+        why = "請求者の氏名は、「氏名で検索」で探せます。検索したことは記録されます。"
+        return {"title": title, "why": why, "url": reverse("find_requests"), "action": "氏名で検索"}
 
     def filter_status(self, rows: Any, state: str) -> Any:
         return rows.kept_long_enough(self.day) if state == narrowing.KEPT_ENOUGH else rows.filter(state=state)

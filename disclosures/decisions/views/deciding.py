@@ -6,7 +6,9 @@ from django.contrib import messages
 from django.urls import reverse
 
 from disclosures.cases.forms.parts import RemovalForm
+from disclosures.cases.last_letter import has_open_letters, is_last_notice
 from disclosures.cases.views.answering import RequestFormView
+from disclosures.cases.views.closing import ClosingMixin
 from disclosures.cases.views.rows import DayFormView, RowFormView
 from disclosures.decisions import cautions
 from disclosures.decisions.forms.deciding import (
@@ -81,12 +83,15 @@ class RevokeAuthorityLossView(RequestFormView):
     submit_label = "取消しを確定"
 
 
-class NotifyOutcomeView(DayFormView, RowFormView):
+class NotifyOutcomeView(ClosingMixin, DayFormView, RowFormView):
     service = services.notify_outcome
     heading = "決定の通知"
     submit_label = "決定を通知した"
     rows = "outcomes"
     day_field = ("notified_on", "通知した日")
+
+    def ends_request(self) -> bool:
+        return is_last_notice(self.object) and not has_open_letters(self.subject)
 
 
 class RemoveOutcomeView(RowFormView):

@@ -36,7 +36,7 @@ def years_field(case: DisclosureRequest) -> forms.Field:
     field: forms.Field = deepcopy(CloseForm.base_fields["retention_years"])
     field.required = False
     field.initial = usual_years(case)
-    field.help_text = "登録すると、請求が終了します。終了しないときは、空欄にします。"
+    field.help_text = "残る手続がないときは、あわせて請求を終了します。終了しないときは、空欄にします。"
     return field
 
 

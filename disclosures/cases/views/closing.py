@@ -22,7 +22,7 @@ from web.sheets import sheet_pdf
 
 
 class ClosingMixin(RequestFormView):
-    """Closes the request with a step that leaves nothing to do. A released POST has no retention period, so does not."""
+    """A step that leaves nothing to do closes the request too. A released POST has no retention period for it."""
 
     closing_words = ""
 

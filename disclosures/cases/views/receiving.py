@@ -10,6 +10,7 @@ from django.shortcuts import render
 
 from disclosures.cases.forms.parts import RemovalForm
 from disclosures.cases.forms.receiving import EditRequestForm, ReceiveRequestForm, RequestDayForm
+from disclosures.cases.forms.repeating import RepeatRequestForm
 from disclosures.cases.services import receiving as services
 from disclosures.cases.views.answering import RequestFormView, find_request
 from disclosures.deadlines.terms import TooLongAfterDisclosure
@@ -53,6 +54,7 @@ class ReceiveRequestView(RequestFormView):
 class RepeatRequestView(ReceiveRequestView):
     """同じ人の別の請求の受付: first the form with name and address, which is a look; then what was typed in it."""
 
+    form_class = RepeatRequestForm
     template_name = "disclosures/repeat_request.html"
     context_object_name = "same_as"
     http_method_names = ["post"]
@@ -68,7 +70,7 @@ class RepeatRequestView(ReceiveRequestView):
             "requester_kind": self.object.requester_kind,
             "is_resident": "yes" if self.object.is_resident else "no",
         }
-        form = ReceiveRequestForm(initial=shown, same_as=self.object)
+        form = RepeatRequestForm(initial=shown, same_as=self.object)
         return render(request, self.template_name, self.get_context_data(form=form))
 
 

@@ -58,12 +58,15 @@ class DecideRequestView(RequestFormView):
         }
 
 
-class WithdrawRequestView(RequestFormView):
+class WithdrawRequestView(ClosingMixin):
     form_class = WithdrawRequestForm
     form_takes = {"case": "object", "on": "today"}
     service = services.withdraw_request
     heading = "取下げ"
     submit_label = "取下げを登録"
+
+    def ends_request(self) -> bool:
+        return not (self.object.fee_owed or self.object.outcomes.standing().exists() or has_open_letters(self.object))
 
 
 class ReportAuthorityLossView(DayFormView):

@@ -24,6 +24,7 @@ from printing import sheets
 class AuditPapers(PaperKind):
     code, label, model, desk = AuditPaper.PAPER_KIND, "監査の資料", AuditPaper, AUDIT
     action, route, read_action = "issue_audit_paper", "view_auditpaper", "view_auditpaper"
+    print_route = "print_audit_paper"
     ways = (Way.MEETING, Way.LETTER, Way.MAIL, Way.OTHER)
     can_be_corrected = is_dated_at_issue = True
     subject_models = (Audit,)

@@ -82,10 +82,11 @@ def _paper_button(case: DisclosureRequest, step: str | None = None) -> dict[str,
     """The button of the task of the step's letter, or else the decision's: the home then names the deed once."""
     for one in related_rows.every(case, "letters"):
         if one.stage == Approval.APPROVED:
-            form, url = reverse("issue_letter", args=[case.pk, one.pk]), f"{case.get_absolute_url()}?letter={one.pk}"
+            form = reverse("issue_letter", args=[case.pk, one.pk])
         else:
-            form = url = reverse("record_sending", args=[one.dispatch_key]) if one.stage == Status.ISSUED else ""
-        if url and (form == step if step else one.kind == LetterKind.DECISION):
+            form = reverse("record_sending", args=[one.dispatch_key]) if one.stage == Status.ISSUED else ""
+        if form and (form == step if step else one.kind == LetterKind.DECISION):
+            url = f"{case.get_absolute_url()}?letter={one.pk}"
             button = "送付を登録" if one.stage == Status.ISSUED else "発出"
             return {"button": button, "step_url": url, "key": paper_key(one.dispatch_key)}
     return {}

@@ -7,7 +7,7 @@ from there. An app says which steps a case has, and which of them it shows in an
 from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
 from functools import cached_property, partial
-from typing import Any, ClassVar, Generic, NamedTuple, TypeVar
+from typing import Any, ClassVar, Generic, NamedTuple, TypeGuard, TypeVar
 from urllib.parse import urlencode
 
 from django.contrib import messages
@@ -120,10 +120,16 @@ class Desk(Generic[Paper]):
             paper, button = own[one.kind, one.row], Button("決裁", reverse("approve_dispatch", args=[one.pk]))
         elif self.may_issue and self.asked and self.asked.status == PaperStatus.DRAFT:
             paper, button = self.asked, Button("発出", self.issue_url(self.asked))
+        elif self._is_to_send(self.asked):
+            paper = self.asked
+            button = Button("送付を登録", reverse("record_sending", args=[paper.dispatch_key]))
         else:
             return None
         step = next((one for one in steps if one.is_open and one.paper == paper), None)
         return leading(steps, step or Step(paper.get_kind_display(), paper=paper), button)
+
+    def _is_to_send(self, paper: Paper | None) -> TypeGuard[Paper]:
+        return paper is not None and paper.stage == Status.ISSUED and rules.may(self.request.user, "record_sending")
 
     def _approval_step(self, button: Button) -> FormStep | None:
         waiting = (one for one in self.waiting if reverse("approve_dispatch", args=[one.pk]) == button.url)
@@ -136,11 +142,15 @@ class Desk(Generic[Paper]):
         return f"{self.case.get_absolute_url()}?{self.parameter}={paper.pk}"
 
     def _url_after(self, step: Step) -> str:
-        """A draft that was asked for stays open for its writer; an approver goes on to the next."""
+        """An unsent paper, or a draft that was asked for, stays open for its writer; an approver goes on."""
         if _is_draft(step) and self.may_issue:
-            is_issued = self.kind.get(step.paper.pk).status != PaperStatus.DRAFT
-            if self.offers_issued if is_issued else self.asked:
-                return self.paper_url(step.paper)
+            paper = self.kind.get(step.paper.pk)
+            if paper.status == PaperStatus.DRAFT:
+                stays_open = self.asked is not None
+            else:
+                stays_open = self.offers_issued or paper.stage == Status.ISSUED
+            if stays_open:
+                return self.paper_url(paper)
         return str(self.case.get_absolute_url())
 
     def _listed(self, step: Step) -> Step:

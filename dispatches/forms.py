@@ -1,7 +1,6 @@
 """The fields of approvals and sendings."""
 
 from collections.abc import Sequence
-from datetime import date
 from typing import Any
 
 from django import forms
@@ -15,16 +14,23 @@ from web.paper_approvals import confirmation_field
 
 SENT = "now"
 LATER = "later"
+ISSUING = "issuing"  # the field by which a page of issue says what it does; a released POST has none
+PRINT = "print"  # 発出して印刷
+LEFT = "left"  # the paper went out before it was entered here
 
 
-def _way(ways: Sequence[str], **options: Any) -> forms.ChoiceField:
-    choices = [(way, Way(way).label) for way in ways]
-    unchosen = [("", "選択してください")] if len(ways) > 1 else []
-    return forms.ChoiceField(label="送付の方法", choices=[*unchosen, *choices], **options)
+def _way_cards(ways: Sequence[str], label: str) -> forms.ChoiceField:
+    return forms.ChoiceField(
+        label=label,
+        choices=[(way, Way(way).label) for way in ways],
+        widget=forms.RadioSelect(attrs={"class": "boxes choice-cards sending-ways"}),
+        error_messages={"required": "送付の方法を選択してください。"},
+    )
 
 
 def _tracking(ways: Sequence[str]) -> dict[str, forms.Field]:
-    field = forms.CharField(label="追跡番号", max_length=40, required=False)
+    widget = forms.TextInput(attrs={"placeholder": " "})  # by which the style sheet knows an empty one
+    field = forms.CharField(label="追跡番号", max_length=40, required=False, widget=widget)
     return {"tracking_number": field} if Way.REGISTERED in ways else {}
 
 
@@ -35,18 +41,20 @@ def approval_fields(*, required: bool, help_text: str = "") -> dict[str, forms.F
     return {"approved_on": day, "is_day_confirmed": confirmation_field(), "approver": approver}
 
 
-def sending_fields(ways: Sequence[str], day: date | None) -> dict[str, forms.Field]:
-    """For a page of issue. A released POST has none of them, and counts as sent. Without `day`, the day of issue."""
-    choices = [(SENT, "送付した"), (LATER, "まだ送付していない")]
-    later = (
-        "発出の後に印刷して送付するときは、後で送付を登録します。それまでは、通知・報告が済んだものとして扱いません。"
-    )
+def left_fields(ways: Sequence[str]) -> dict[str, forms.Field]:
+    """Return the questions about a paper that has already left."""
+    day = day_box("送付した日", help_text="書類の日付も、この日になります。")
+    return {"sent_on": day, "means": _way_cards(ways, "送付の方法"), **_tracking(ways)}
+
+
+def released_fields(ways: Sequence[str]) -> dict[str, forms.Field]:
+    """Return the fields of a released POST, which issues and sends at once. Without any, it counts as sent."""
+    means = _way_cards(ways, "送付の方法")
+    means.required = False
     return {
-        "sending": question("送付", choices, help_text=later),
-        "sent_on": day_box(
-            "送付日", required=False, initial=day, help_text="" if day else "空欄の場合は、発出日です。"
-        ),
-        "means": _way(ways, required=False),
+        "sending": question("送付", [(SENT, "送付した"), (LATER, "まだ送付していない")]),
+        "sent_on": day_box("送付日", required=False),
+        "means": means,
         **_tracking(ways),
     }
 
@@ -75,13 +83,14 @@ class DecisionForm(StepForm):
 class SendingForm(StepForm):
     """送付の登録."""
 
-    sent_on = day_box("送付日")
-
     def __init__(self, *args: Any, ways: Sequence[str], asks: bool = False, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
         if asks:
             self.fields["was_sent"] = forms.BooleanField(label="この書類は、変更前の内容のまま既に送付している")
-        self.fields |= {"way": _way(ways), **_tracking(ways)}
+        is_correction = bool(self.initial.get("way"))
+        self.fields["way"] = _way_cards(ways, "送付の方法" if is_correction else "送付しましたか")
+        self.fields |= _tracking(ways)
+        self.fields["sent_on"] = day_box("送付した日")
 
 
 class ReturnForm(StepForm):

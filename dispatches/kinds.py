@@ -6,6 +6,7 @@ from datetime import date
 from typing import TYPE_CHECKING, Any
 
 from django.db.models import Model, QuerySet
+from django.forms import Field
 from django.urls import reverse
 
 from history.casekeys import CaseKey
@@ -54,6 +55,7 @@ class PaperKind:
     action       the rule and the route of its issue; `route` is that of its own page
     read_action  who may open that page
     ways         how it is sent, the usual way first; none for what is published, and not in the register
+    print_route  that of its PDF
     refresh_action     the rule of the button that takes the new facts
     is_dated_at_issue  whether it has `set_day`
     is_resent_as_new   whether a paper that came back is drafted again, because it bears an address and periods
@@ -66,6 +68,7 @@ class PaperKind:
     action: str
     route: str
     read_action: str
+    print_route = ""
     case_model: type[Model] | None = None  # to which `Dispatch.case` leads
     desk = OFFICE
     ways: Sequence[str] = ()
@@ -97,6 +100,10 @@ class PaperKind:
     def issue_url(self, dispatch: "Dispatch") -> str:
         """Where it is issued."""
         return self.url(dispatch, self.action)
+
+    def pdf_url(self, dispatch: "Dispatch") -> str:
+        """Return the URL of its PDF; empty for a kind without one."""
+        return self.url(dispatch, self.print_route) if self.print_route else ""
 
     def case_of(self, dispatch: "Dispatch") -> tuple[type[Model], int]:
         """Return the model and the key of the case under which the home lists it."""
@@ -140,11 +147,11 @@ class PaperKind:
         return reverse(self.refresh_action, args=[dispatch.pk])
 
     def may_move_day(self, row: Any) -> bool:
-        """Say whether this draft may get a later date when it is issued."""
+        """Say whether this draft may get another date when it is issued."""
         return self.is_dated_at_issue
 
     def set_day(self, row: Any, day: date) -> None:
-        """Date an approved draft, with the days counted from its date; unsaved. Raise where it cannot bear `day`."""
+        """Date a draft, with the days counted from its date; unsaved. Raise where it cannot bear `day`."""
         raise NotImplementedError
 
     def require_ready(self, row: Any, options: Options, on: date, actor: Actor) -> None:
@@ -210,6 +217,14 @@ class PaperKind:
 
     def sending_note(self, row: Any, dispatch: "Dispatch") -> str:
         """Return what else recording its sending does, in sentences."""
+        return ""
+
+    def sending_questions(self, row: Any, on: date) -> dict[str, Field]:
+        """Return what its case asks when the sending is first entered."""
+        return {}
+
+    def take_sending_answers(self, row: Any, answers: Mapping[str, Any], on: date, actor: Actor) -> str:
+        """Act on them once the sending is recorded, and return a sentence that says what was done."""
         return ""
 
     def revocation_note(self, row: Any) -> str:

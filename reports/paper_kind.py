@@ -23,6 +23,7 @@ from reports.services import annual
 class AnnualReports(PaperKind):
     code, label, model = annual.PAPER_KIND, "運用状況", AnnualReport
     action, route, read_action = "issue_annual_report", "annual_report", "annual_report"
+    print_route = "print_annual_report"
 
     def key_of(self, row: Any) -> int:
         return int(row.fiscal_year)

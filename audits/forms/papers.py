@@ -47,8 +47,6 @@ class EditPaperForm(LockedForm):
 class IssuePaperForm(CaseForm):
     """監査の資料の発出."""
 
-    SECTIONS = (("外字・未対応文字がある場合", ("allow_missing",)),)
-
     issued_on = day_box("発出日")
     allow_missing = forms.BooleanField(label="外字・未対応文字を〓で印刷する", required=False)
     lock = forms.IntegerField(widget=forms.HiddenInput)

@@ -71,11 +71,14 @@ class EditAuditPaperView(PaperFormView):
 
 class IssueAuditPaperView(IssueMixin, PaperFormView):
     paper_kind = AuditPaper.PAPER_KIND
-    template_name = "dispatches/issue_form.html"
+    template_name = "audits/issue_paper.html"
     form_class = IssuePaperForm
     service = services.issue_audit_paper
     heading = "監査の資料の発出"
     submit_label = "発出"
+
+    def page_context(self, form: IssuePaperForm) -> dict[str, str]:
+        return {"fragment": self.standing.kind.page(self.object, {})}
 
 
 class DropAuditPaperView(PaperFormView):

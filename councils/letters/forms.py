@@ -8,33 +8,17 @@ from common.validators import long_text
 from councils.keeping import UPLOADS
 from councils.letters.drafting import SECTIONS
 from councils.models import CouncilLetter
-from dispatches.models import Mode, approval_mode
 from files.forms import CheckedFileField
 from organization.models import Department
 from organization.municipality import organ_name
 from web.forms import LockedForm, StepForm, day_box, text_box
 
-# These say beforehand what `dispatches.services.issues.issue` and `confirm_opinion` do to a typed date.
-_DAY_AT_ISSUE: dict[str, str] = {
-    Mode.IN_APPLICATION: "このシステムで決裁を受けた書類の日付は、"
-    "送付日（送付を後で登録するときは発出する日）に改めて印刷します。",
-    Mode.RECORDED: "書類の日付が決裁日より前のときは、送付日（送付を後で登録するときは発出する日）に改めて印刷します。",
-}
-_DAY_AT_CONFIRMATION = "書類の日付が会長の確認した日より前のときは、確認した日に改めます。"
-
-
-def day_at_issue_note(letter: CouncilLetter, *, is_recorded: bool = False) -> str:
-    """`is_recorded` says that its approval is given elsewhere. An attached PDF keeps its date."""
-    if letter.upload_id:
-        return ""
-    return _DAY_AT_ISSUE.get(Mode.RECORDED if is_recorded else approval_mode(), "")
-
 
 def day_note(letter: CouncilLetter) -> str:
-    """Name each step ahead that may move the letter's date."""
+    """Say beforehand what `confirm_opinion` does to a typed date."""
     if letter.is_opinion and not letter.upload_id and not letter.confirmed_on:
-        return _DAY_AT_CONFIRMATION + day_at_issue_note(letter)
-    return day_at_issue_note(letter)
+        return "書類の日付が会長の確認した日より前のときは、確認した日に改めます。"
+    return ""
 
 
 class OrganField(forms.ModelChoiceField):

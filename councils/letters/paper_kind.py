@@ -5,6 +5,7 @@ from datetime import date
 
 from django.db.models import Case, Value, When
 
+from common.wareki import format_date
 from councils.letters import drafting, queries
 from councils.letters.services import drafts, issues
 from councils.models import CouncilLetter
@@ -12,6 +13,7 @@ from dispatches.kinds import COUNCIL, Description, LayoutUse, Options, PaperKind
 from dispatches.models import Dispatch, Way
 from dispatches.omissions import sheet_use
 from dispatches.services.rows import of_draft
+from history.errors import DomainError
 from history.facts import ChangedFact, Fact
 from history.writing import Actor
 from organization import rules
@@ -27,6 +29,7 @@ class CouncilLetters(PaperKind):
     action = issues.ACTION
     route = "view_councilletter"
     read_action = "view_councilletter"
+    print_route = "print_council_letter"
     ways = (Way.VISIT, Way.MEETING, Way.MAIL, Way.LETTER, Way.OTHER)
     can_be_corrected = True
     is_dated_at_issue = True
@@ -61,6 +64,8 @@ class CouncilLetters(PaperKind):
         return row.upload_id is None
 
     def set_day(self, row: CouncilLetter, day: date) -> None:
+        if row.confirmed_on and day < row.confirmed_on:
+            raise DomainError(f"会長が確認した日（{format_date(row.confirmed_on)}）より前の日付には、できません。")
         if self.may_move_day(row):
             row.paper_day = day
 

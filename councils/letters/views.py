@@ -1,6 +1,5 @@
 """Serves the pages of a 諮問書 or a 答申書."""
 
-from datetime import date
 from functools import cached_property
 
 from django.forms import BaseForm
@@ -160,12 +159,6 @@ class IssueLetterView(IssueMixin, LetterPreviewView):
     heading = "{object}の発出"
     submit_label = "発出"
     success_message = "{object}を発出しました。"
-
-    def get_explanation(self) -> str:
-        return forms.day_at_issue_note(self.object, is_recorded=self.standing.may_record)
-
-    def sending_day(self) -> date:
-        return self.today
 
 
 class DropLetterView(LetterFormView):

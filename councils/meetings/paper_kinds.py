@@ -44,6 +44,7 @@ class Convocations(PaperKind):
 
     code, label, model, desk = convening.PAPER_KIND, "開催通知", Meeting, COUNCIL
     action, route, read_action = "convene_meeting", "view_meeting", "view_meeting"
+    print_route = "print_convocation"
     ways = (Way.MAIL, Way.LETTER, Way.VISIT, Way.OTHER)
     subject_models = (Meeting,)
 

@@ -3,8 +3,6 @@
 from collections.abc import Sequence
 from typing import Any
 
-from django.urls import reverse
-
 from common.regime import Regime
 from disclosures.appeals import rules
 from disclosures.appeals.bundles import LEADS
@@ -86,7 +84,6 @@ def paper_fields(case: DisclosureRequest, appeals: Sequence[Appeal]) -> dict[str
         if letter.stage == Approval.RETURNED:
             return {"verb": f"{name}を見直す", "step_url": desk, "state": ("returned", "差戻し"), "key": key}
         if letter.stage == Status.ISSUED:
-            form = reverse("record_sending", args=[letter.dispatch_key])
-            return {"verb": f"{name}を送付する", "button": "送付を登録", "step_url": form, "key": key}
+            return {"verb": f"{name}を送付する", "button": "送付を登録", "step_url": desk, "key": key}
     drafts = [letter for letter in letters if letter.stage == LetterStatus.DRAFT]
     return {"verb": f"{min(drafts, key=lambda draft: draft.pk).get_kind_display()}を作成する"} if drafts else {}

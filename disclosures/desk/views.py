@@ -28,6 +28,7 @@ from disclosures.decisions.services.drafts import is_changeable, reopen_decision
 from disclosures.desk import bends
 from disclosures.desk.execution import ExecuteAndClose
 from disclosures.desk.letter_step import KIND, LetterStep
+from disclosures.desk.paper_steps import paper_state, with_paper_steps
 from disclosures.letters.gaps import why_barred, why_outdated
 from disclosures.letters.latest import offered_letter
 from disclosures.letters.paper_kind import LETTERS, stored_letter
@@ -146,7 +147,8 @@ class RequestDesk(Desk[Letter]):
         body = render_to_string("disclosures/desk/_summary.html", context | asked)
         changeable = filter(is_changeable, reversed(self.progress.outcomes) if "remove_outcome" in self.may else ())
         return context | self._beside(steps, shown) | {
-            "steps": [step for step in steps if step.is_open or step.done],
+            "steps": with_paper_steps([step for step in steps if step.is_open or step.done], shown.get("view")),
+            "paper_state": paper_state(steps),
             "summary": body,
             "bends": [(*words, self._opened(url)) for *words, url in self.unusual],
             "tab": self.request.GET.get("tab", ""),

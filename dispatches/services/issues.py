@@ -6,6 +6,9 @@ from dataclasses import dataclass
 from datetime import date
 from typing import Any
 
+from django.core.exceptions import ValidationError
+
+from common.wareki import format_date
 from dispatches import kinds
 from dispatches.errors import NoLongerDraft, NotApproved
 from dispatches.kinds import Options
@@ -32,6 +35,7 @@ class Particulars:
     approver: str = ""
     tracking_number: str = ""
     is_day_confirmed: bool = False  # the answer to the question about an `approved_on` that is long past
+    paper_day: date | None = None  # the date that the paper gets: today, or the day on which it has already left
 
 
 NO_PARTICULARS = Particulars()
@@ -72,9 +76,12 @@ def issue(
     require_unchanged(standing.changes)
     if dispatch.replaces_id is not None:
         approvals.require_citation(dispatch, paper_kind.page(row, standing.options))
+    if particulars.paper_day:
+        issued_on = particulars.paper_day
+        _require_possible_day(standing, issued_on, on)
     dispatch.issued_on = issued_on  # a recorded approval is compared with it
     _settle_approval(standing, particulars, on, actor)
-    if paper_kind.is_dated_at_issue and (day := _day_at_issue(standing, particulars, on)):
+    if paper_kind.is_dated_at_issue and (day := _new_day(standing, particulars, on)):
         paper_kind.set_day(row, day)
         issued_on = day
     dispatch.status, dispatch.issued_on, dispatch.options = Status.ISSUED, issued_on, dict(standing.options)
@@ -99,8 +106,32 @@ def issue(
         approvals.notify_approvers(dispatch, row, on)
 
 
+def _require_possible_day(standing: Standing, day: date, on: date) -> None:
+    """Refuse a day on which the paper cannot have left."""
+    if day == on:
+        return
+    if day > on:
+        raise ValidationError({"sent_on": f"送付した日は、本日（{format_date(on)}）までの日にしてください。"})
+    kind = standing.kind
+    first = kind.case_began_on(standing.row)
+    if (replaced := standing.dispatch.replaces) and replaced.issued_on:
+        first = max(first, replaced.issued_on)
+    if kind.is_dated_at_issue and not kind.may_move_day(standing.row):
+        first = max(first, standing.row.paper_day)
+    if day < first:
+        words = f"この書類は、{format_date(first)}より前には送付できません。送付した日を確認してください。"
+        raise ValidationError({"sent_on": words})
+
+
+def _new_day(standing: Standing, given: Particulars, on: date) -> date | None:
+    """Return the date that replaces the draft's. The approval was checked before, so it needs no second one."""
+    if given.paper_day is None:
+        return _day_at_issue(standing, given, on)
+    return None if given.paper_day == standing.row.paper_day else given.paper_day
+
+
 def _day_at_issue(standing: Standing, given: Particulars, on: date) -> date | None:
-    """The date that replaces the draft's. The approval was checked before, so it needs no second one.
+    """The date of a paper that a program issues.
 
     A paper approved elsewhere may have left already, and a program names no sending: theirs stays, unless it is
     before the approval.

@@ -4,6 +4,7 @@ from datetime import date
 from typing import Any
 
 from django.core.exceptions import ValidationError
+from django.db import transaction
 from django.db.models import Model
 from django.forms import BaseForm
 from django.http import HttpResponse
@@ -20,6 +21,7 @@ from dispatches.forms import CancelSentForm, DecisionForm, RecordApprovalForm, R
 from dispatches.models import Approval, Dispatch, Status
 from dispatches.register import marks_of, with_same_number
 from dispatches.services import afterwards, approvals
+from dispatches.views.return_urls import return_url
 from history.errors import ReasonRequired
 from history.facts import summary
 from organization import rules
@@ -101,7 +103,6 @@ class ApproveDispatchView(DispatchFormView):
             "changes": [change for member, row in drafts for change in kind.changes(row, member)],
             "mark": lambda: marks_of([dispatch]).get(dispatch.pk),  # a desk does not show it
             "cautions": list(dict.fromkeys(cautions)),
-            "may_move_day": any(kind.may_move_day(row) for _, row in drafts),
             "twin": next(filter(None, twins), None),
         }
 
@@ -151,11 +152,18 @@ class RecordSendingView(DispatchFormView):
     service = afterwards.record_sending
     heading = "送付の登録"
     submit_label = "送付を登録"
-    explanation = "{object}　送付日から、通知・報告が済んだものとして扱います。"
     success_message = "送付を登録しました。"
+    template_name = "dispatches/record_sending.html"
 
     def get_explanation(self) -> str:
-        return f"{super().get_explanation()}{self.object.paper_kind.sending_note(self.paper, self.object)}"
+        note = self.object.paper_kind.sending_note(self.paper, self.object)
+        return note if self.route else f"{self.object}　{note}".strip()  # a desk shows the paper itself
+
+    def get_back_url(self) -> str:
+        return return_url(self.request) or super().get_back_url()
+
+    def page_context(self, form: SendingForm) -> dict[str, str]:
+        return {"pdf_url": self.object.paper_kind.pdf_url(self.object)}
 
     def get_initial(self) -> dict[str, Any]:
         row = self.object
@@ -171,10 +179,23 @@ class RecordSendingView(DispatchFormView):
         found = self.object.paper_kind.changes_since_issue(self.paper) if self.object.stage == Status.ISSUED else []
         return f"{summary(found)}未送付の場合は送付せず、書類のページで訂正の書類を作成してください。" if found else ""
 
+    def get_form(self, form_class: Any = None) -> Any:
+        form = super().get_form(form_class)
+        if self.object.sent_on is None:
+            form.fields |= self.object.paper_kind.sending_questions(self.paper, self.today)
+        return form
+
+    def get_success_message(self, result: Dispatch) -> str:
+        return self.success_message + self.sequel
+
+    @transaction.atomic
     def perform(self, form: SendingForm) -> Dispatch:
         given = form.cleaned_data
         number = given.get("tracking_number") if "tracking_number" in form.data else None  # a released POST has none
-        return self.call_service(sent_on=given["sent_on"], way=given["way"], tracking_number=number)
+        dispatch: Dispatch = self.call_service(sent_on=given["sent_on"], way=given["way"], tracking_number=number)
+        kind = dispatch.paper_kind
+        self.sequel = kind.take_sending_answers(kind.get(dispatch.row), given, self.today, self.user)
+        return dispatch
 
 
 class RevokeSendingView(DispatchFormView):

@@ -1,13 +1,16 @@
 """What the papers' own pages of issue and editors mix in."""
 
 from collections.abc import Mapping
+from dataclasses import replace
 from datetime import date
 from typing import Any
+from urllib.parse import urlencode
 
 from django import forms
 from django.contrib import messages
 from django.core.exceptions import ValidationError
 from django.http import HttpRequest, HttpResponse
+from django.urls import reverse
 from django.utils import timezone
 from django.utils.functional import cached_property
 
@@ -15,15 +18,19 @@ from common.explicit_answers import ask
 from common.views import go_to
 from dispatches import kinds, omissions
 from dispatches.bundles import sheets_html
-from dispatches.forms import SENT, approval_fields, sending_fields, take_particulars
+from dispatches.forms import ISSUING, LEFT, PRINT, SENT, approval_fields, left_fields, released_fields, take_particulars
 from dispatches.kinds import Options
 from dispatches.models import Approval, Dispatch, Mode, approval_mode
+from dispatches.previews import DatedPreview, dated_preview
 from dispatches.register import with_same_number
 from dispatches.services.approvals import Standing, lapse_if_changed, submit_paper
 from dispatches.services.issues import NO_PARTICULARS
 from dispatches.steps import AS_OFFERED, SUBMIT
+from dispatches.views.return_urls import return_url
+from printing import glyphs
 from web import page_versions
 from web.editing import ServiceFormView
+from web.forms import StepForm
 from web.paper_approvals import show_confirmation
 from web.refusals import refusals_as_message
 
@@ -41,9 +48,10 @@ def ask_approval(request: Any, kind: str, row: Any, options: Options | None = No
 
 
 class IssueMixin(ServiceFormView):
-    """Adds the approval and the sending to a form whose service takes `particulars`.
+    """Makes a page of issue from a form whose service takes `particulars`. It dates the paper today and sends nothing.
 
-    Its template extends dispatches/issue_form.html, or includes what that does.
+    With `?issuing=left` it enters a paper that has already left. Its template extends dispatches/issue_form.html,
+    or includes what that does.
 
     printed_fields  those of the form whose values the paper prints; they are submitted and approved with it
     """
@@ -52,6 +60,7 @@ class IssueMixin(ServiceFormView):
     printed_fields: tuple[str, ...] = ()
     particulars = NO_PARTICULARS
     typed_options: Options | None = None
+    omits_day = False  # whether the service's `issued_on` was taken out of the form
 
     @cached_property
     def standing(self) -> Standing:
@@ -65,25 +74,73 @@ class IssueMixin(ServiceFormView):
         is_draft = getattr(self.object, "issued_on", None) is None
         return with_same_number(standing.kind, self.object, standing.options) if is_draft else None
 
-    def sending_day(self) -> date | None:
-        """What 送付日 offers; None where the form asks for the day of issue."""
-        return None
+    @cached_property
+    def issuing(self) -> str:
+        """Return PRINT or LEFT; nothing for a released POST, and for a kind that has no PDF to print."""
+        if not self.standing.kind.print_route:
+            return ""
+        sent = self.request.POST
+        if self.request.method != "POST":
+            is_left = self.request.GET.get(ISSUING) == LEFT and self.standing.may_issue
+            return LEFT if is_left else PRINT
+        if "sending" in sent or ISSUING not in sent:
+            return ""
+        return LEFT if sent[ISSUING] == LEFT else PRINT
+
+    @property
+    def prints(self) -> bool:
+        return self.issuing == PRINT
+
+    @property
+    def has_left(self) -> bool:
+        return self.issuing == LEFT
+
+    @property
+    def is_dated_today(self) -> bool:
+        """An attached PDF bears its own date."""
+        kind = self.standing.kind
+        return not kind.is_dated_at_issue or kind.may_move_day(self.object)
+
+    @property
+    def issue_label(self) -> str:
+        if self.has_left:
+            return "送付済みとして登録" if self.standing.kind.ways else self.submit_label
+        return f"{self.submit_label}して印刷" if self.prints else self.submit_label
 
     def get_form(self, form_class: Any = None) -> Any:
-        form, standing = super().get_form(form_class), self.standing
+        form = self._with_questions(super().get_form(form_class))
+        if self.request.POST.get(ISSUING) == AS_OFFERED:
+            form.data = {name: form.get_initial_for_field(field, name) for name, field in form.fields.items()}
+        return form
+
+    def _with_questions(self, form: StepForm) -> StepForm:
+        standing = self.standing
         form.initial = {**form.initial, **standing.dispatch.options}
+        ways = standing.kind.ways_of(self.object)
+        if self.has_left and ways:
+            form.fields = left_fields(ways) | form.fields
         if standing.may_record:
             form.fields |= approval_fields(required=False, help_text=self._approval_help())
             self._offer_joint_approval(form)
             is_needed = standing.mode == Mode.RECORDED and not standing.may_go_first
             form.needed = form.needed | {"approved_on", "approver"} if is_needed else form.needed
-        if (ways := standing.kind.ways_of(self.object)) and (standing.may_issue or "sending" in form.data):
-            form.fields |= sending_fields(ways, self.sending_day())
+        if self.issuing:
+            form.fields[ISSUING] = forms.CharField(widget=forms.HiddenInput, initial=self.issuing)
+        elif ways and (standing.may_issue or "sending" in form.data):
+            form.fields |= released_fields(ways)
             form.needed = form.needed | {"sending"}
-            form.optional_notes = form.optional_notes | {"means": "送付済みのときは必須"}
             ask(form.fields["means"], required=form.data.get("sending") == SENT and SUBMIT not in form.data)
             ask(form.fields["sending"], required=SUBMIT not in form.data)  # a 決裁依頼 sends nothing
+        if "issued_on" in form.fields and not self._asks_day(form):
+            del form.fields["issued_on"]
+            self.omits_day = True
         return form
+
+    def _asks_day(self, form: StepForm) -> bool:
+        """Only a program names the day of issue, and the page of a publication that is out already."""
+        if self.has_left and not self.standing.kind.ways:
+            return True
+        return "issued_on" in form.data or (form.is_bound and ISSUING not in form.data)
 
     def _offer_joint_approval(self, form: forms.BaseForm) -> None:
         lead = self.standing.kind.issued_lead(self.object)
@@ -115,12 +172,18 @@ class IssueMixin(ServiceFormView):
         if request.POST.get(SUBMIT) != AS_OFFERED:
             return super().post(request, *args, **kwargs)
         is_asked = ask_approval(request, self.paper_kind, self.object, self._printed(self.get_initial()))
-        return go_to(request, self.get_back_url() if is_asked else request.path)
+        return go_to(request, (return_url(request) or self.get_back_url()) if is_asked else request.path)
 
     def validate(self, form: Any) -> bool:
         if not form.is_valid():
             return False
+        form.cleaned_data.pop(ISSUING, None)
         self.particulars = take_particulars(form.cleaned_data)
+        if self.has_left:
+            self.particulars = replace(self.particulars, paper_day=self.particulars.sent_on)
+        elif self.prints:
+            day = None if "issued_on" in form.fields else self.today
+            self.particulars = replace(self.particulars, sends_later=bool(self.standing.kind.ways), paper_day=day)
         if self.printed_fields:
             self.typed_options = self._printed(form.cleaned_data)
             del self.standing
@@ -138,17 +201,26 @@ class IssueMixin(ServiceFormView):
             with page_versions.guard(self.request, self.get_shown_rows, self.route):
                 submit_paper(self.paper_kind, self.object, options=self.typed_options, on=self.today, actor=self.user)
             return self.object
-        # A released POST has no `sending`, and is not asked.
-        if "sending" in data and "number_checked" not in data and self._question_number(form):
+        is_from_page = "sending" in data or bool(self.issuing)  # a program is not asked
+        if is_from_page and "number_checked" not in data and self._question_number(form):
             raise ValidationError({"number_checked": "文書番号を改めるか、同じ番号でよいことを確認してください。"})
         return super().take(form)
 
     def finish(self, result: Any) -> Any:
         if SUBMIT not in self.request.POST:
-            return super().finish(result)
+            url = super().finish(result)
+            return return_url(self.request) or self._sending_url() or url
         messages.success(self.request, _SUBMITTED.format(kind=self.standing.kind))
         omissions.warn_sender(self.request, self.standing.kind, self.object, self.standing.options)
-        return self.get_back_url()
+        return return_url(self.request) or self.get_back_url()
+
+    def _sending_url(self) -> str:
+        """Return where a paper that was just issued is printed, and its sending entered."""
+        kind = self.standing.kind
+        if not (self.prints and kind.ways):
+            return ""
+        dispatch = Dispatch.objects.of(kind.code, kind.key_of(self.object))[0]
+        return kind.desk_url(dispatch) or reverse("record_sending", args=[dispatch.pk])
 
     def _question_number(self, form: Any) -> bool:
         if self.twin is not None and self.standing.may_issue:
@@ -156,13 +228,40 @@ class IssueMixin(ServiceFormView):
         return "number_checked" in form.fields
 
     def call_service(self, **arguments: Any) -> Any:
+        if self.omits_day:
+            arguments["issued_on"] = self.today
         return super().call_service(particulars=self.particulars, **arguments)
 
     def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
         context = super().get_context_data(**kwargs)
         self._question_number(context["form"])
         show_confirmation(context["form"], "approved_on")
-        return context | self._bundle_context() | {"standing": self.standing, "twin": self.twin}
+        context |= {"standing": self.standing, "twin": self.twin}
+        if self.prints and self.standing.may_issue and getattr(self.object, "issued_on", None) is None:
+            context |= self._dated_context()
+        context |= self._bundle_context()
+        _ask_about_glyphs_if_missing(context["form"], context.get("fragment") or "")
+        return context
+
+    def _dated_context(self) -> dict[str, str]:
+        standing = self.standing
+        preview = DatedPreview() if standing.changes else dated_preview(standing, self.today)
+        path = (self.route or self.request).path
+        query = {ISSUING: LEFT}
+        if url := return_url(self.request):
+            query["next"] = url
+        context = {"obstacle": preview.obstacle, "left_url": f"{path}?{urlencode(query)}"}
+        if preview.page:
+            context["fragment"] = preview.page
+        return context
+
+
+def _ask_about_glyphs_if_missing(form: forms.BaseForm, page: str) -> None:
+    """A refusal keeps the question, since the printing may have found what the preview does not show."""
+    if "allow_missing" not in form.fields or form.non_field_errors() or form["allow_missing"].data:
+        return
+    if not glyphs.blocking(glyphs.missing(page)):
+        del form.fields["allow_missing"]
 
 
 class SubmitMixin(ServiceFormView):

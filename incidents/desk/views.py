@@ -13,6 +13,7 @@ from django.views.decorators.http import require_GET, require_POST
 
 from common.repeated_reads import remember, shares_reads
 from dispatches.desk import CHANGE, Desk
+from dispatches.forms import ISSUING, LEFT
 from dispatches.models import Approval
 from dispatches.services.approvals import Standing, present_stage
 from dispatches.steps import UNDER_WAY
@@ -94,11 +95,13 @@ class IncidentDesk(Desk[Statement]):
             return step
         url = f"{self.paper_url(paper)}&{_ISSUE}=1"
         events = []
+        links = list(step.links)
         if self.may_issue and STATEMENTS.may_go_first(paper):
             events.append(Link("決裁を待たずに発出する", url))
+            links.append(Link("既に送付した書類を登録", f"{self.issue_url(paper)}?{ISSUING}={LEFT}"))
         if self.may_issue and other_organ(paper):
             events.append(Link("実施機関で決裁された", url))
-        return replace(step, wait=Wait(f"{step.title}の決裁を待っています", events=events))
+        return replace(step, links=links, wait=Wait(f"{step.title}の決裁を待っています", events=events))
 
     def _only_waits(self, step: Step | None) -> bool:
         """Return whether the paper that was asked for is with its approver, and no form of it was asked for."""

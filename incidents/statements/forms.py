@@ -429,13 +429,10 @@ class CompleteStatementForm(ItemsForm, CountForm, OpenItemsForm):
 class IssueForm(CaseForm):
     """書類の発出."""
 
-    SECTIONS = (("外字・未対応文字がある場合", ("allow_missing",)),)
-
     issued_on = day_box("発出日")
     allow_missing = forms.BooleanField(
         label="外字・未対応文字を〓で印刷する",
         required=False,
-        help_text="印刷できない文字があると表示された場合に選択します。",
     )
     facts_checked = forms.BooleanField(widget=forms.HiddenInput, required=False)  # a released POST may send it
     lock = forms.IntegerField(widget=forms.HiddenInput)
@@ -458,8 +455,11 @@ class IssueForm(CaseForm):
             initial=True,
             help_text="送付を登録したときに、送付日の日付で記録します。",
         )
+        self.SECTIONS = (("報告・通知先への記録", ("records_telling",)),)
         if not is_report:
             groups, reach, number = notice_recipients(statement)
+            heading = f"送る人数（{number:,}人）の変更" if number else "送る人数の変更"
+            self.SECTIONS = ((heading, ("persons", "records_telling")),)
             self.fields["reach"] = forms.ChoiceField(
                 label="通知の相手",
                 choices=[choice for choice in Reach.choices if choice[0] != Reach.UNDELIVERED],
@@ -469,12 +469,12 @@ class IssueForm(CaseForm):
                 help_text=f"{groups}通知済みの本人に再度送る場合は、通知した人数は増えません。",
             )
             self.fields["persons"] = forms.IntegerField(
-                label="通知した人数",
+                label="送る人数",
                 required=False,
                 min_value=1,
                 max_value=MOST_PERSONS,
                 initial=number,
-                help_text="この文書を送る人数です（空欄は全員）。一部の本人に送る場合は、残りの通知が「対応の手順」に残ります。",
+                help_text="空欄は全員です。一部の本人に送る場合は、残りの通知が「対応の手順」に残ります。",
             )
 
     def clean(self) -> dict[str, Any]:

@@ -55,6 +55,7 @@ def stored_statement(key: int) -> Statement:
 class Statements(PaperKind):
     code, label, model = Statement.PAPER_KIND, "事故の書類", Statement
     action, route, read_action = "issue_statement", "view_statement", "view_statement"
+    print_route = "print_statement"
     ways = (Way.LETTER, Way.MAIL, Way.VISIT, Way.OTHER)
     can_be_corrected = is_dated_at_issue = True
     subject_models = (Incident,)
@@ -141,6 +142,8 @@ class Statements(PaperKind):
             return "送付日を公表日として、対外的な概要を公表ページにも掲載します。掲載は取り消せません。"
         if dispatch.replaces_id:
             return replacement_note(row)
+        if row.kind in LEAK_REPORTS and not dispatch.sent_on:
+            return "個人情報保護委員会への送信は、「報告フォームへ転記」から別途行ってください。"
         return ""
 
     def revocation_note(self, row: Statement) -> str:

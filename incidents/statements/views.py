@@ -16,7 +16,6 @@ from django.views.decorators.http import require_GET
 from common.explicit_answers import ask, yes_or_no
 from common.repeated_reads import shares_reads
 from common.views import go_to
-from dispatches.forms import LATER
 from dispatches.services.approvals import Standing
 from dispatches.steps import SUBMIT
 from dispatches.views.mixins import IssueMixin, SubmitMixin
@@ -53,11 +52,6 @@ from web.sheets import sheet_html, sheet_pdf
 from web.word import sheet_word
 
 _ACTIONS = ["complete_statement", "edit_statement", "redraft_section", "issue_statement", "drop_statement"]
-_SENT = {
-    **dict.fromkeys(LEAK_REPORTS, "個人情報保護委員会に送信した"),
-    StatementKind.NOTICE: "本人に送付した",
-    StatementKind.PRESS_RELEASE: "発表した",
-}
 _unkept = cache_control(private=True, no_store=True)  # a browser's copy would outlast the 廃棄
 
 
@@ -263,20 +257,19 @@ class IssueStatementView(IssueMixin, WordedStatementView):
     template_name = "incidents/issue_statement.html"
 
     def get_form(self, form_class: Any = None) -> Any:
-        """Issuing sends nothing, so the sending is registered only where the user says that it is done."""
+        """What its sending will publish is settled with the paper."""
         form = super().get_form(form_class)
-        if "sending" in form.fields:
-            done = _SENT.get(self.object.kind, "送付した")
-            form.fields["sending"].choices = [(LATER, "まだ送付していない（後で登録する）"), ("now", done)]
-            if published_with(self.object):
-                form.fields["publishes"] = forms.BooleanField(widget=forms.HiddenInput, required=False, initial=True)
-                form.fields["sending"].help_text = (
-                    "発表を登録すると、その日を公表日として、対外的な概要を公表ページにも掲載します。"
-                    "掲載は取り消せません。"
-                )
-            if is_postable_sequel(self.object, self.today):
-                form.fields["posts"] = ask(self._posting_question(), required=SUBMIT not in form.data)
-                form.needed = form.needed | {"posts"}
+        if not (self.standing.may_issue or "sending" in form.fields):
+            return form
+        if published_with(self.object):
+            form.fields["publishes"] = forms.BooleanField(widget=forms.HiddenInput, required=False, initial=True)
+            if self.has_left:
+                form.fields[
+                    "sent_on"
+                ].help_text += "この日を公表日として、対外的な概要を公表ページにも掲載します。掲載は取り消せません。"
+        if is_postable_sequel(self.object, self.today):
+            form.fields["posts"] = ask(self._posting_question(), required=SUBMIT not in form.data)
+            form.needed = form.needed | {"posts"}
         return form
 
     def _posting_question(self) -> forms.Field:
@@ -287,8 +280,7 @@ class IssueStatementView(IssueMixin, WordedStatementView):
         return field
 
     def get_success_message(self, result: Any) -> str:
-        later = "送付は未登録です。" if self.particulars.sends_later else ""
-        return f"{result.get_kind_display()}を発出しました。{later}"
+        return f"{result.get_kind_display()}を{'送付済みとして登録' if self.has_left else '発出'}しました。"
 
     def get_next_url(self, result: Any) -> Any:
         return result.incident if "lead_on" in self.request.POST else result

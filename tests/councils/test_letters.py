@@ -116,7 +116,8 @@ def test_a_consultation_goes_over_two_meetings_to_its_published_opinion_with_not
     def approve_and_issue(page):
         press(visitor, page, "決裁依頼")
         follow_task(w.desk.head, "papers_to_approve", "決裁")
-        return follow_task(w.secretary, "papers_to_send", "発出", sending="now", means=True)
+        follow_task(w.secretary, "papers_to_send", "発出して印刷")
+        return follow_task(w.secretary, "papers_to_send", "送付を登録", way="visit")
 
     def decide(meeting, **typed):
         board = visitor.open(reverse("run_meeting", args=[meeting.pk]))
@@ -176,20 +177,6 @@ def test_a_continued_item_is_offered_to_a_later_meeting_only(w):
     text = press(visitor, page, "持越しの議題を追加").response.text
     assert "1件追加しました" in text
     assert "確認して確定してください" not in text
-
-
-def test_the_forms_say_beforehand_that_the_date_will_move(w):
-    choose()
-    draft = letters.drafted(letters.decided(w.item))
-    attached = letters.opinion_draft(w.meeting, upload=Upload("答申.pdf", pdf()))
-    client = browser(w.secretary)
-    for route in ("edit_council_letter", "confirm_opinion", "issue_council_letter"):
-        assert "に改めて印刷します" in client.get(reverse(route, args=[draft.pk])).text
-        assert "に改めて印刷します" not in client.get(reverse(route, args=[attached.pk])).text
-    for letter in (draft, attached):
-        dispatch = submitted(letters.confirmed(letter), SimpleNamespace(clerk=w.secretary))
-        page = browser(w.desk.head).get(reverse("approve_dispatch", args=[dispatch.pk])).text
-        assert ("に改めて印刷します" in page) == (letter is draft)
 
 
 def test_an_attached_draft_does_not_outlive_the_result_or_the_number_that_it_states(w):

@@ -135,9 +135,9 @@ def coming():
 def test_a_refused_notice_keeps_its_button_and_its_message_follows_the_sending(secretary, coming):
     assert "所在地と電話番号が未設定" in steps_of(secretary, coming)[1].note
     url = reverse("convene_meeting", args=[coming.pk])
-    assert "この内容で発出" in secretary.post(url, {"reply_by": "不明"}).text
+    assert ">発出</button>" in secretary.post(url, {"reply_by": "不明"}).text
     refusal = secretary.post(url, {"sending": "now", "means": "none"})
-    assert (refusal.status_code, "この内容で発出" in refusal.text) == (422, True)
+    assert (refusal.status_code, ">発出</button>" in refusal.text) == (422, True)
     given = {"sending": "later", "previewed": refusal.context["previewed"]}
     assert secretary.post(url, given).status_code == 303
     assert "PDF" in [link.label for link in steps_of(secretary, coming)[1].links]

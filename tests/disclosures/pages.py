@@ -32,7 +32,7 @@ def usual_answers(response):
     answers = {}
     if "parts_verdict-asked" in served:
         answers["parts_verdict"] = "adopted"
-    if "sending-asked" in served:
+    if served.get("issuing") == "print":  # as a released POST, which issues and sends at once
         answers |= {"sending": "now", "means": "letter"}
     if "found-seen" in served and (kind := response.context["form"].suggested_kind):
         answers["kind"] = kind

@@ -83,6 +83,6 @@ class TestALetterThatNamesWhoAsks:
         url = reverse("edit_letter", args=[letter.case_id, letter.pk])
         office.post(url, boxes(office, url) | {"text_information": "面談の記録"})
         url = reverse("issue_letter", args=[letter.case_id, letter.pk])
-        assert set(boxes(office, url)) == {"lock", "sending", "sent_on", "means", "tracking_number"}
+        assert set(boxes(office, url)) == {"lock", "issuing"}
         assert office.post(url, boxes(office, url) | {"sent_on": letter.paper_day}).status_code == 303
         assert letter.history.filter(action="issue_letter").get().history_change_reason == "通知書等の発出"

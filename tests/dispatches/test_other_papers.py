@@ -149,8 +149,8 @@ def test_an_audit_paper_is_submitted_from_its_own_page_and_its_page_of_issue_ope
     assert "監査の担当者に決裁を依頼しました" in clerk.get(paper.get_absolute_url()).text
     assert browser(auditor).post(groups(auditor)["papers_to_approve"].rows[0].url).status_code == 303
     assert groups(desk.clerk)["papers_to_send"].rows[0].url == url
-    assert clerk.post(url, boxes(clerk, url)).status_code == 303
-    assert dispatch_of(paper).status == "sent"
+    assert clerk.post(url, boxes(clerk, url))["Location"] == reverse("record_sending", args=[paper.dispatch_key])
+    assert (dispatch_of(paper).status, dispatch_of(paper).paper_day) == ("issued", TODAY)
 
 
 def test_a_convocation_is_approved_as_typed_and_a_second_one_names_the_first(desk):

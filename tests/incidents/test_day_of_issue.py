@@ -1,35 +1,54 @@
-"""A typed 発出日 is printed or refused, never moved silently."""
+"""A report that has already left gets its true day. A typed 発出日 is printed or refused, never moved silently."""
 
 from datetime import timedelta
 
 import pytest
-from django.utils import timezone
+from django.urls import reverse
+from lxml import html
 
+from dispatches.models import Approval
 from incidents.models import Statement
 from tests.dispatches import desk as approval
-from tests.incidents.test_desk import _people, leak, opened, press, send
+from tests.incidents.test_desk import TODAY, _people, leak, opened, press, send
+from tests.upgrade.finishing import values_of
 from tests.wards import shared
 
 pytestmark = pytest.mark.django_db
+EARLIER = TODAY - timedelta(days=2)
 
 _rows, people = shared(_people)
+
+
+def test_a_prompt_report_that_left_before_it_was_drafted_is_entered_with_its_true_day(people):
+    approval.choose()
+    office, _ = people
+    incident = leak()
+    press(office, incident, "保存して決裁依頼", number="第1号", text_finder="受信者")
+    (url,) = opened(office, incident).xpath("//a[.='既に送付した書類を登録']/@href")
+    page = html.fromstring(office.get(url).text)
+    (button,) = page.xpath("//main//button[.='送付済みとして登録']")
+    served = values_of(page.get_element_by_id("page-form"), button) | {"means": "form"}
+    for day, words in ((TODAY + timedelta(days=1), "までの日に"), (TODAY - timedelta(days=9), "より前には送付できません")):
+        assert words in office.post(url, served | {"sent_on": day}).text
+    assert office.post(url, served | {"sent_on": EARLIER}).status_code == 303
+
+    report = Statement.objects.get()
+    incident.refresh_from_db()
+    assert [report.paper_day, report.issued_on, report.sent_on, incident.reported_on.start] == [EARLIER] * 4
+    assert approval.dispatch_of(report).approval == Approval.REQUESTED
 
 
 def test_a_day_before_the_approval_is_refused_and_a_released_post_is_still_moved(people):
     approval.choose()
     office, head = people
-    today = timezone.localdate()
-    earlier = str(today - timedelta(days=2))
     incident = leak()
-    press(office, incident, "保存して決裁依頼", number="第1号", paper_day=earlier, text_finder="受信者")
+    press(office, incident, "保存して決裁依頼", number="第1号", paper_day=EARLIER, text_finder="受信者")
     press(head, incident, "決裁")
-    typed = {"issued_on": earlier, "sending": "now", "means": "mail"}
-    refused = send(office, opened(office, incident), "発出", **typed)
+    typed = {"issued_on": EARLIER, "sending": "now", "means": "mail"}
+    refused = send(office, opened(office, incident), "発出して印刷", **typed, **{"issued_on-asked": "1"})
     assert (refused.status_code, "発出日は、決裁日" in refused.text) == (422, True)
-    assert Statement.objects.get().issued_on is None
 
-    released = opened(office, incident)
-    (marker,) = released.xpath("//input[@name='issued_on-asked']")
-    marker.drop_tree()
-    assert send(office, released, "発出", **typed).status_code == 303
-    assert Statement.objects.get().issued_on == today
+    report = Statement.objects.get()
+    url = reverse("issue_statement", args=[incident.pk, report.pk])
+    assert office.post(url, typed | {"lock": report.lock}).status_code == 303
+    assert Statement.objects.get().issued_on == TODAY

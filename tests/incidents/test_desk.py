@@ -84,7 +84,8 @@ def send_off(people, incident, **typed):
     press(office, incident, "保存して決裁依頼", number=f"第{Statement.objects.count() + 1}号", **typed)
     assert not opened(office, incident).find_class("btn-p")  # a further paper would void the approval
     press(head, incident, "決裁")
-    press(office, incident, "発出", sending="now", means="mail")
+    press(office, incident, "発出して印刷")
+    press(office, incident, "送付を登録", way="mail")
     return Statement.objects.latest("pk")
 
 
@@ -288,7 +289,7 @@ def test_a_preview_and_a_refusal_write_nothing_and_keep_what_was_typed(people):
 def test_issuing_registers_no_sending_unless_the_user_says_so(people):
     office, incident = people[0], leak()
     press(office, incident, "保存して確認", number="第1号")
-    press(office, incident, "発出", sending="later")
+    press(office, incident, "発出して印刷")
     assert (incident.tellings.count(), len(duties_of(Incident.objects.get(), TODAY).running)) == (0, 2)
     press(office, incident, "送付を登録")
     assert (incident.tellings.count(), len(duties_of(Incident.objects.get(), TODAY).running)) == (1, 1)

@@ -239,8 +239,8 @@ def values_of(form, button):
     for field in reversed(form.xpath(".//*[self::input or self::select or self::textarea][@name][not(@disabled)]")):
         is_empty = not "".join(values.get(field.name, [])).strip()
         is_refused = field.xpath("ancestor-or-self::*[@aria-invalid='true']")
-        is_question = field.get("type") == "radio" and field.name in ("sending", "publication")
-        is_required = is_question or field.name == "means" or re.search("必須$|業務またはファイル", label_of(field))
+        is_question = field.get("type") == "radio" and field.name == "publication"
+        is_required = is_question or re.search("必須$|業務またはファイル", label_of(field))
         if is_refused or (is_empty and is_required):
             values[field.name] = [answer(field)]
     return values | ({button.get("name"): button.get("value", "")} if button.get("name") else {})

@@ -56,16 +56,17 @@ def convene_meeting(
     Body.objects.select_for_update().get(pk=meeting.body_id)  # two notices at once get two numbers
     today = timezone.localdate()
     fields = {"text": text, "document_number": document_number, "issuer": issuer, "has_seal": has_seal}
-    notice = _notice(meeting, today, reply_by=reply_by, **fields)
+    day = particulars.paper_day or today
+    notice = _notice(meeting, day, reply_by=reply_by, **fields)
     given = {"particulars": particulars, "options": fields | {"reply_by": reply_by and str(reply_by)}}
-    with issues.issue(PAPER_KIND, meeting, issued_on=today, on=today, actor=actor, **given):
-        meeting.store_as(actor, action="convene_meeting", status=MeetingStatus.CONVENED, convened_on=today)
+    with issues.issue(PAPER_KIND, meeting, issued_on=day, on=today, actor=actor, **given):
+        meeting.store_as(actor, action="convene_meeting", status=MeetingStatus.CONVENED, convened_on=day)
         notice.save_as(actor, action="convene_meeting")
         meeting.replacement = replacement(meeting)
-        pdf = output.print_rows(sheets.get(CODE), [meeting], today=today, allow_missing=allow_missing)
+        pdf = output.print_rows(sheets.get(CODE), [meeting], today=day, allow_missing=allow_missing)
         notice.file = files.store(f"{meeting}開催通知.pdf", pdf, actor=actor, purpose=CONVOCATION)
         notice.save_as(actor, action="convene_meeting")
-        meeting.issued_on = today  # for the register (councils.paper_kinds)
+        meeting.issued_on = day  # for the register (councils.paper_kinds)
     return meeting
 
 

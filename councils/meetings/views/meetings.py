@@ -54,7 +54,6 @@ from councils.models import (
     Term,
 )
 from councils.papers.readiness import UNDER_WAY, remarks
-from dispatches.forms import SENT
 from dispatches.steps import SUBMIT
 from dispatches.views.mixins import IssueMixin
 from history.errors import DomainError
@@ -198,15 +197,13 @@ class ConveneMeetingView(IssueMixin, MeetingFormView):
     form_takes = {"is_written": "object.is_written"}
     service = convene_meeting
     heading = "開催通知の発出"
-    submit_label = "この内容で発出"
+    submit_label = "発出"
     template_name = "councils/convene_meeting.html"
     success_message = "開催通知を発出しました。PDFを委員に送付してください。"
     error_fields = {TooLateToReply: "reply_by"}
 
     def get_success_message(self, result: Meeting) -> str:
-        if self.request.POST.get("sending") == SENT:
-            return "開催通知を発出し、送付を登録しました。"
-        return self.success_message
+        return self.success_message if self.particulars.sends_later else "開催通知を発出し、送付を登録しました。"
 
     def get_initial(self) -> dict[str, Any]:
         notice = Convocation.objects.filter(meeting=self.object).first()

@@ -1,0 +1,48 @@
+"""Names the issue and the sending of the desk's letter as steps of their own."""
+
+from dataclasses import replace
+from typing import NamedTuple
+
+from disclosures.cases.steps.progress import day_text
+from disclosures.models import LetterKind
+from dispatches.models import Approval, Status
+from dispatches.views.actions import RecordSendingView
+from dispatches.views.mixins import IssueMixin
+from web.editing import FormStep
+from web.steps import Step, current
+
+
+class PaperState(NamedTuple):
+    code: str
+    label: str
+
+
+_STATES: dict[str, PaperState] = {
+    Approval.APPROVED: PaperState("decided", "決裁済"),
+    Status.ISSUED: PaperState("waiting", "送付待ち"),
+}
+
+
+def paper_state(steps: list[Step]) -> PaperState | None:
+    """Return the state of the present step's letter between its approval and its sending."""
+    step = current(steps)
+    return _STATES.get(step.paper.stage) if step and step.paper else None
+
+
+def with_paper_steps(steps: list[Step], view: FormStep | None) -> list[Step]:
+    """Show the present step as 発出 with 送付 to follow, or as 送付 after a finished 発出."""
+    present = current(steps)
+    if present is None or present.paper is None:
+        return steps
+    name = present.paper.get_kind_display()
+    is_plain = present.paper.kind == LetterKind.DECISION and present.title == present.name
+    named = replace(present, note="" if is_plain or present.title == name else present.title, links=[])
+    if isinstance(view, IssueMixin) and view.standing.may_issue and not view.standing.may_submit:
+        pair = [replace(named, title=f"{name}の発出", links=present.links), Step(f"{name}の送付")]
+    elif isinstance(view, RecordSendingView) and present.paper.stage == Status.ISSUED:
+        issued = Step(f"{name}の発出", done=True, note=day_text(present.paper.paper_day))
+        pair = [issued, replace(named, title=f"{name}の送付")]
+    else:
+        return steps
+    position = steps.index(present)
+    return [*steps[:position], *pair, *steps[position + 1 :]]

@@ -113,6 +113,10 @@ class AgendaItem(CountedSaves, OfMeeting, TrackedModel):
     # The row of another kind that it is about (councils.agenda.matters).
     matter_kind = models.CharField("対象の種類", max_length=20, blank=True, default="", editable=False)
     matter_row = models.PositiveBigIntegerField("対象の番号", null=True, blank=True, editable=False)
+    # What a report of several rows lists, so that the next report leaves them out (`Matter.keys`).
+    matter_keys = models.JSONField("報告の対象", default=list, blank=True, editable=False)
+    # 法129条: with a point the item is a 諮問 about that alone, and its proposal is only reported.
+    point = models.TextField("諮問する論点", blank=True, default="", validators=[reason_text])
     # Of an item without a proposal: the same matter at the meeting that put it off.
     carried_from = models.ForeignKey(
         "self", models.PROTECT, null=True, blank=True, related_name="carried_to", verbose_name="持越し元の議題"
@@ -157,6 +161,18 @@ class AgendaItem(CountedSaves, OfMeeting, TrackedModel):
     def lacks_number(self) -> bool:
         """Whether it is a 諮問 without its number."""
         return self.block.kind == BlockKind.CONSULTATION and self.consultation_id is None
+
+    @property
+    def reports_filing(self) -> bool:
+        """Say whether its proposal is reported, as opposed to being put to the council for approval."""
+        return bool(self.point) or self.block.kind != BlockKind.CONSULTATION
+
+    @property
+    def asked_title(self) -> str:
+        """Return the subject of its letters and its result, which for a point is not the proposal itself."""
+        if not self.point:
+            return self.title
+        return f"{self.title.removesuffix('について')[:280]}に係る論点について"
 
     @property
     def presenter_names(self) -> list[str]:

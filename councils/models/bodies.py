@@ -50,6 +50,12 @@ class Body(TrackedModel):
         "self", models.PROTECT, null=True, blank=True, related_name="subcommittees", verbose_name="親の審議体"
     )
     omits_letters = models.BooleanField("諮問書と答申書を使用しない", default=False)
+    hears_activities_from = models.DateField(
+        "業務の登録・変更・廃止の報告の起算日",
+        null=True,
+        blank=True,
+        help_text="入力すると、この日以後の分で未報告のものを、次第に追加できます。報告しない審議体では、空欄にします。",
+    )
     source_note = models.CharField("備考", max_length=300, blank=True)
 
     class Meta:

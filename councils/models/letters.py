@@ -61,6 +61,7 @@ class CouncilLetter(Dispatched, CountedSaves, FrozenOnceIssued, HasPage):
     question = models.TextField("諮問事項", blank=True, validators=[long_text])
     conclusion = models.TextField("結論", blank=True, validators=[long_text])
     conditions = models.TextField("付された条件", blank=True, validators=[long_text])
+    opinion = models.TextField("付帯意見", blank=True, default="", validators=[long_text])
     reasons = models.TextField("理由", blank=True, validators=[long_text])
     dissent = models.TextField("反対の意見", blank=True, validators=[long_text])
     ground = models.TextField("諮問の根拠", blank=True, validators=[long_text])

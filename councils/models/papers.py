@@ -4,7 +4,7 @@ from django.core.exceptions import ValidationError
 from django.db import models
 from django.db.models import Q
 
-from common.validators import text_up_to
+from common.validators import long_text, text_up_to
 from councils.models.agenda import AgendaItem
 from councils.models.meetings import Meeting, OfMeeting
 from files.models import StoredFile
@@ -36,6 +36,9 @@ class MeetingPaper(CountedSaves, OfMeeting, TrackedModel):
     dated = models.CharField("日付", max_length=60, blank=True)
     senders = models.TextField("報告担当課", blank=True, validators=[text_up_to(400)])
     file = models.ForeignKey(StoredFile, models.PROTECT, null=True, blank=True, related_name="+", verbose_name="PDF")
+    # It is printed from its item's proposal (councils.papers.filing_summary), before that proposal's own `paper`.
+    is_from_filing = models.BooleanField("案件から作成", default=False, editable=False)
+    addition = models.TextField("所管課の補足", blank=True, default="", validators=[long_text])
     is_ready = models.BooleanField("確定", default=False)  # of a text or PDF; a file's paper is ready with its file
     on_desk = models.BooleanField("机上配布", default=False)
     is_removed = models.BooleanField("取りやめ", default=False)
@@ -74,6 +77,11 @@ class MeetingPaper(CountedSaves, OfMeeting, TrackedModel):
     def label(self) -> str:
         """「資料1」, 「資料54-1」."""
         return f"資料{self.number}-{self.branch}" if self.branch else f"資料{self.number}"
+
+    @property
+    def is_generated(self) -> bool:
+        """Say whether nobody wrote it."""
+        return self.is_from_filing and self.paper_id is None
 
     @property
     def is_requested(self) -> bool:

@@ -131,6 +131,7 @@ class Outcome(OfMeeting, TrackedModel):
     result = models.CharField("結果", max_length=12, choices=Result)
     phrase = models.CharField("結果の文言", max_length=300)
     conditions = models.TextField("付された条件", blank=True, validators=[reason_text])
+    opinion = models.TextField("付帯意見", blank=True, default="", validators=[reason_text])
     dissent = models.TextField("反対の意見", blank=True, validators=[reason_text])
     decided_on = models.DateField("審議会の日付")
     taken_at = models.TimeField("結果の時刻", null=True, blank=True)
@@ -162,4 +163,7 @@ class Outcome(OfMeeting, TrackedModel):
     def result_words(self) -> str:
         """The result, with its phrase where that differs."""
         result = self.get_result_display()
-        return result if self.phrase == result else f"{result}（{self.phrase}）"
+        words = result if self.phrase == result else f"{result}（{self.phrase}）"
+        if self.item.point:
+            return f"論点について、{words}"
+        return words

@@ -137,7 +137,7 @@ def test_the_notice_is_previewed_whole_and_numbered_on(secretary):
         "問合せ先",
     ):
         assert words in shown.context["fragment"]
-    assert ("この内容で発出" in shown.text, "仮" in shown.context["fragment"]) == (True, False)
+    assert ("発出</button>" in shown.text, "仮" in shown.context["fragment"]) == (True, False)
     assert secretary.post(url, {"text": "（記入してください）"}).status_code == 422
     assert not Convocation.objects.exists()
     secretary.post(url, {"issuer": "審議会会長"})

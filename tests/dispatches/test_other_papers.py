@@ -182,7 +182,7 @@ def test_a_convocation_that_is_submitted_from_its_step_is_approved_as_its_page_o
     dispatch = approve_dispatch(Dispatch.objects.latest("pk"), on=TODAY, actor=desk.head)
     assert dispatch.approver == f"{desk.head.name}　見本課長"
     assert secretary.post(url, boxes(secretary, url) | {"has_seal": "", "allow_missing": ""}).status_code == 303
-    assert Dispatch.objects.latest("pk").status == "sent"
+    assert Dispatch.objects.latest("pk").status == "issued"
 
 
 def test_the_approver_of_a_notice_reads_to_how_many_it_goes(desk):

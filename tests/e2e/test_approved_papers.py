@@ -55,8 +55,8 @@ class Office:
         self.ward.settle()
         walk.page.goto(Notice.objects.filter(user__username=username).latest("pk").url)
 
-    def paper(self, fill, *, sends_later=False):
-        """From the step's button to the issued paper. Without approval: three loads (editor, proof, result)."""
+    def paper(self, fill, *):
+        """From the step's button to the sent paper."""
         number, before = next(self.numbers), (self.clerk.loads, self.head.loads)
         alone = self.page.get_by_role("button", name="この書類のみ決裁依頼")
         is_at_desk = alone.count() or self.primary.endswith("決裁依頼")
@@ -75,11 +75,8 @@ class Office:
         self.look(self.head.page, f"{number}-approve")
         self.head.next("決裁")
         self.follow_notice(self.clerk, "kokai-tanto")
-        self.page.locator(f"[name=sending][value={'later' if sends_later else 'now'}]").check()
-        if not (sends_later or field(self.page, "送付の方法").input_value()):
-            field(self.page, "送付の方法").select_option(index=1)
         self.look(self.page, f"{number}-issue")
-        self.clerk.next("発出")
+        self.clerk.next("発出して印刷")
         assert self.clerk.loads - before[0] <= (3 if is_at_desk else 4)
         assert self.head.loads - before[1] in (1, 2)
         self.ward.settle()
@@ -88,6 +85,8 @@ class Office:
         self.keep(f"{number}.pdf", lambda: pdf)
         self.texts.append(fold(text_of(pdf)))
         self.look(self.page, f"{number}-issued")
+        self.page.locator("[name=way]").first.check()
+        self.clerk.next("送付を登録")
 
 
 def fill_letter(page):
@@ -210,10 +209,7 @@ def test_a_contractors_ransomware_case_owes_more_when_its_count_grows(ward):
     unfolded(page.locator("[name=actor]")).select_option("contractor")
     walk.next("報告")
     walk.next("この判定で確定")
-    office.paper(fill_statement, sends_later=True)
-    office.look(page, "sending")
-    page.locator("[name=way]").select_option("form")
-    walk.next("送付を登録")
+    office.paper(fill_statement)
     field(page, "問合せ先の電話番号").fill("03-0000-1234")
     say_what_happened(page, "納付書の印刷用データ", "ransomware", "")
     walk.next("この文で確定")

@@ -112,10 +112,11 @@ def fill_gaps(page, words):
 def issue(page):
     """The sheet goes out, and the way leads back to the case."""
     page.get_by_role("link", name="確認して発出").click()
-    page.locator("[name=sending][value=now]").check()
-    page.locator("[name=means]").select_option(index=1)
-    page.get_by_role("button", name="発出", exact=True).click()
+    page.get_by_role("button", name="発出して印刷").click()
     expect(page.get_by_text("を発出しました。")).to_be_visible()
+    page.locator("[name=way]").first.check()
+    page.get_by_role("button", name="送付を登録").click()
+    expect(page.get_by_text("送付を登録しました。")).to_be_visible()
 
 
 @pytest.mark.sweep

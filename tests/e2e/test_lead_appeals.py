@@ -56,7 +56,7 @@ def closed_request():
 
 
 @pytest.mark.main_flow
-def test_a_partly_allowed_appeal_takes_48_screens_and_names_the_opened_part_once(ward):
+def test_a_partly_allowed_appeal_takes_53_screens_and_names_the_opened_part_once(ward):
     reference(FeeSchedule, sheet_cost=10, payment="窓口で納付してください。（見本）")
     reference(ExecutionPolicy, first_day=0, last_day=30, opens="9", closes="17", preparation_days=3, postage=110)
     case, letters = closed_request(), []
@@ -95,13 +95,13 @@ def test_a_partly_allowed_appeal_takes_48_screens_and_names_the_opened_part_once
             issue(number)
 
     def issue(number):
-        office.get_by_label("送付した", exact=True).check()
-        office.locator("[name=means]").select_option("letter")
-        clerk.next("発出")
+        clerk.next("発出して印刷")
         url = reverse("print_letter", args=[case.pk, case.letters.get(number=number).pk])
         expect(office.locator(f"a[href='{url}']:visible").first).to_be_visible()
         letters.append(fold(text_of(pdf := office.request.get(url).body())))
         keep(f"{len(letters)}.pdf", lambda: pdf)
+        office.get_by_label("郵送", exact=True).check()
+        clerk.next("送付を登録")
 
     search = office.get_by_role("searchbox").first
     search.fill(case.number)
@@ -143,7 +143,7 @@ def test_a_partly_allowed_appeal_takes_48_screens_and_names_the_opened_part_once
     visit_wait("待っています")
     picture(office, "7-execution")
     request.hand_out(office)
-    assert clerk.loads + head.loads <= 48, [clerk.visited, head.visited]
+    assert clerk.loads + head.loads <= 53, [clerk.visited, head.visited]
 
     defence, consultation, _, _, ruling, notice = letters
     assert all(fold(words) in defence for words in (ANSWER, OPENED, KEPT, "反論書"))

@@ -39,7 +39,7 @@ def first_letter(ward, department):
 
 
 @pytest.mark.main_flow
-def test_an_ordinary_disclosure_takes_twenty_screens_and_its_letter_one_typed_field(ward, caplog):
+def test_an_ordinary_disclosure_takes_21_screens_and_its_letter_one_typed_field(ward, caplog):
     caplog.set_level(logging.INFO)
     choose()
     reference(FeeSchedule, sheet_cost=10, payment="窓口で納付してください。（見本）")
@@ -94,9 +94,11 @@ def test_an_ordinary_disclosure_takes_twenty_screens_and_its_letter_one_typed_fi
     head.next("決裁")
 
     visit(clerk, "発出")
+    expect(clerk.primary("発出して印刷")).to_be_in_viewport(ratio=1)
+    clerk.next("発出して印刷")
+    notice = fold(text_of(downloaded(office, office.get_by_role("link", name="PDFを開いて印刷"))))
+    expect(clerk.primary("送付を登録")).to_be_in_viewport(ratio=1)
     request.say_posted(office)
-    clerk.next("発出")
-    notice = fold(text_of(downloaded(office, office.get_by_role("link", name="PDF出力", exact=True))))
     said = (PERSON["name"], PERSON["address"], TITLE, PURPOSE, "8時30分から", "110円", "全3枚で30円", "審査請求")
     assert [words for words in said if fold(words) not in notice] == []
 
@@ -106,7 +108,7 @@ def test_an_ordinary_disclosure_takes_twenty_screens_and_its_letter_one_typed_fi
     clerk.start(title)
     clerk.primary("請求者が来庁した")
     request.hand_out(office)
-    assert sum(walk.loads for walk in walks) <= 20, [walk.visited for walk in walks]
+    assert sum(walk.loads for walk in walks) <= 21, [walk.visited for walk in walks]
     assert ward.window("hoiku-tanto").goto(address).status == 404
 
     ward.settle()
@@ -142,8 +144,8 @@ def test_a_returned_full_disclosure_becomes_a_partial_one_with_nothing_typed_twi
     head.goto(case.get_absolute_url())
     request.press(head, "決裁")
     office.goto(case.get_absolute_url())
+    request.press(office, "発出して印刷")
     request.say_posted(office)
-    request.press(office, "発出")
     notice = fold(text_of(downloaded(office, office.get_by_role("link", name="PDF出力", exact=True))))
     assert [words for words in ("部分開示", "8総第1号", WITHHELD, "8時30分から") if fold(words) not in notice] == []
     assert (case.letters.count(), case.outcomes.count()) == (1, 1)

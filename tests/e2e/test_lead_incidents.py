@@ -52,14 +52,14 @@ def fill(walk, **texts):
         walk.page.locator(f"main [name={name}]:visible").fill(text)
 
 
-def approve_and_issue(office, head, sent):
+def approve_and_issue(office, head, way):
     office.next("保存して決裁依頼")
     visit(head)
     head.next("決裁")
     visit(office)
-    office.page.get_by_label(sent).check()
-    office.page.locator("[name=means]").select_option(index=1)
-    office.next("発出")
+    office.next("発出して印刷")
+    office.page.get_by_label(way, exact=True).check()
+    office.next("送付を登録")
 
 
 def take_to_the_end(clerk, office, head, picture):
@@ -73,7 +73,7 @@ def take_to_the_end(clerk, office, head, picture):
         box.fill(box.input_value() or "見本")
     expect(office.page.locator("#paper")).to_contain_text(DELETED)
     picture(office.page, "office-incident")
-    approve_and_issue(office, head, "個人情報保護委員会に送信した")
+    approve_and_issue(office, head, "報告フォーム")
     expect(office.page.get_by_text(NOTE)).to_be_visible()
     fill(office, what="一覧表", whom="別の事業者", telephone=TELEPHONE)
     office.page.locator("[name=way]").select_option("mail")
@@ -81,22 +81,22 @@ def take_to_the_end(clerk, office, head, picture):
     office.next("この文で確定")
     fill(office, number="見本第2号", text_cause=CAUSE)
     office.page.get_by_role("radio", name="確認されていない").check()
-    approve_and_issue(office, head, "本人に送付した")
+    approve_and_issue(office, head, "郵送")
     office.next("「直ちに公表」に決定")
     fill(office, text_after=MEASURE, measures_due_on=format_date(today + timedelta(days=30)))
-    approve_and_issue(office, head, "発表した")
+    approve_and_issue(office, head, "ホームページ")
     fill(office, number="見本第3号", text_finder="メールの受信者")
-    approve_and_issue(office, head, "個人情報保護委員会に送信した")
+    approve_and_issue(office, head, "報告フォーム")
     office.next("対応を終了")
     return clerk.loads + office.loads + head.loads
 
 
 @pytest.mark.main_flow
-def test_a_leak_is_told_once_and_closed_in_38_screens(ward):
+def test_a_leak_is_told_once_and_closed_in_42_screens(ward):
     choose()
     clerk = Walk(ward.window("shuno-tanto"))
     office, head = (Walk(ward.window(name), start="") for name in ("kokai-tanto", "kokai-kacho"))
-    assert take_to_the_end(clerk, office, head, ward.picture) <= 38
+    assert take_to_the_end(clerk, office, head, ward.picture) <= 42
     ward.settle()
     incident = Incident.objects.get(title=TITLE, status="closed")
     texts = {row.kind: fold(text_of(content_of(row.file))) for row in incident.statements.all()}

@@ -104,13 +104,13 @@ def decide_and_notify(page):
     adopt_partial_disclosure(page)
     fill_first_letter(page)
     press(page, "決定して保存")
+    press(page, "発出して印刷")
     say_posted(page)
-    press(page, "発出")
 
 
 def say_posted(page):
-    page.get_by_label("送付した", exact=True).check()
-    field(page, "送付の方法").select_option("郵送")
+    page.get_by_label("郵送", exact=True).check()
+    press(page, "送付を登録")
 
 
 def hand_out(page, years="5"):

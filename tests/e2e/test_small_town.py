@@ -74,7 +74,7 @@ def test_a_town_issues_its_first_annual_report_within_six_pages_and_finds_it_on_
     walk.next("保存して内容を確認")
     field(page, "決裁日").fill(today())
     field(page, "決裁者").fill("総務課長")
-    walk.next("発行")
+    walk.next("発行して印刷")
     expect(page.get_by_text("発行済", exact=True)).to_be_visible()
     walk.next("公表ページに掲載")
     follow(page.get_by_role("button", name="このサーバーから公開"))
@@ -117,12 +117,12 @@ def test_a_town_issues_its_first_decision_letter_within_fifteen_pages(town):
     walk.next("下書きを保存")
     field(page, "決裁日").fill(today())
     field(page, "決裁者").fill("総務課長")
+    walk.next("発出して印刷")
     request.say_posted(page)
-    walk.next("発出")
 
     letter = town.paper(page, re.compile("^PDF出力$"))
     assert [words for words in ("見本町長見本太郎", "見本町1番地", request.TITLE) if fold(words) not in letter] == []
-    assert walk.loads <= 18, walk.visited
+    assert walk.loads <= 19, walk.visited
     request.hand_out(page)
 
     page.goto("/")

@@ -291,7 +291,7 @@ def test_issuing_registers_no_sending_unless_the_user_says_so(people):
     press(office, incident, "保存して確認", number="第1号")
     press(office, incident, "発出して印刷")
     assert (incident.tellings.count(), len(duties_of(Incident.objects.get(), TODAY).running)) == (0, 2)
-    press(office, incident, "送付を登録")
+    press(office, incident, "送付を登録", way="form")
     assert (incident.tellings.count(), len(duties_of(Incident.objects.get(), TODAY).running)) == (1, 1)
 
 

@@ -118,8 +118,8 @@ def test_a_paper_with_its_approver_is_a_wait_and_a_prompt_report_can_still_go_fi
     for url in (report.incident.get_absolute_url(), paper_url(report.incident, report)):
         desk.page = desk.open(url)
         assert desk.present_step == "個人情報保護委員会への速報の決裁を待っています"
-        assert "この内容で発出します" not in desk.text
-    desk.click("決裁を待たずに発出する").click("先に発出", sending="later")
+        assert "先に発出" not in desk.text
+    desk.click("決裁を待たずに発出する").click("先に発出")
     assert Statement.objects.get().issued_on == TODAY
 
 

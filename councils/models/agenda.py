@@ -98,6 +98,8 @@ class AgendaItem(CountedSaves, OfMeeting, TrackedModel):
     title = models.CharField("議題", max_length=300)
     # Who presents, as the agenda prints it: 高齢社会対策課・光が丘総合福祉事務所.
     presenter = models.CharField("説明担当課", max_length=200, blank=True)
+    # Who explained it at the meeting, by title. Only a person enters it.
+    explainer = models.CharField("説明者", max_length=60, blank=True, default="")
     consultation = models.ForeignKey(
         Consultation, models.PROTECT, null=True, blank=True, related_name="items", verbose_name="諮問"
     )

@@ -13,7 +13,7 @@ from organization.models import Role
 from organization.modules import names_off
 from organization.permissions import RULES
 
-_ENTRIES_OF: dict[str, set[str]] = defaultdict(set)
+_ENTRIES_OF: dict[str, list[str]] = defaultdict(list)
 
 
 @dataclass(frozen=True)
@@ -37,16 +37,20 @@ class Entry:
 
 
 def in_menu(entries: str, *patterns: URLPattern) -> list[URLPattern]:
-    """`patterns`, whose pages mark the list of this action as the current one; several are separated by spaces."""
+    """`patterns`, whose pages mark the list of this action as current; of several, the first that a user has."""
     for pattern in patterns:
-        _ENTRIES_OF[pattern.name or ""].update(entries.split())
+        _ENTRIES_OF[pattern.name or ""].extend(entries.split())
     return list(patterns)
 
 
 def entries_of(page: str) -> set[str]:
     """The actions of the lists that the route `page` belongs to."""
+    return set(_lists_of(page))
+
+
+def _lists_of(page: str) -> list[str]:
     get_resolver().url_patterns  # noqa: B018  imports the URLconf, which calls `in_menu`
-    return {page, *_ENTRIES_OF.get(page, ())}
+    return [page, *_ENTRIES_OF.get(page, ())]
 
 
 def routes_of(*lists: str) -> set[str]:
@@ -185,5 +189,5 @@ def query_of(page: str, roles: frozenset[str]) -> str:
 
 def current_page(menu: tuple[Entry, ...], route: str) -> str:
     """The page of `menu` that `route` is, or else belongs to; "" if there is none."""
-    pages, lists = [page for entry in menu for page in entry.pages + entry.others], entries_of(route)
-    return route if route in pages else next((page for page in pages if page in lists), "")
+    pages = [page for entry in menu for page in entry.pages + entry.others]
+    return next((page for page in _lists_of(route) if page in pages), "")

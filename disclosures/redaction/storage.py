@@ -15,7 +15,7 @@ from django.db import transaction
 from django.db.models import QuerySet
 from django.utils import timezone
 
-from disclosures.models import DisclosureRequest, Document, OriginalPage
+from disclosures.models import DisclosureRequest, Document, OriginalPage, Referral
 from files import issued, purposes, sealing, services
 from files.blackout import originals
 from files.blackout.characters import PageText
@@ -29,7 +29,13 @@ from history.writing import Actor
 
 MOST_BYTES, MOST_PAGES = originals.MAX_BYTES, 500
 ORIGINAL, TEXT, COPY = "request-original", "request-text", "request-copy"
-_LABELS = {ORIGINAL: "原本のファイル", TEXT: "原本から読み取った文字", COPY: "交付用の写しのPDF"}
+DRAFT = "request-draft"
+_LABELS = {
+    ORIGINAL: "原本のファイル",
+    DRAFT: "一時保存した回答の添付ファイル",
+    TEXT: "原本から読み取った文字",
+    COPY: "交付用の写しのPDF",
+}
 _DPI = 130
 
 
@@ -43,7 +49,7 @@ def register_purposes() -> None:
         )
 
 
-def keep(purpose: str, document: Document, content: bytes, actor: Actor) -> StoredFile:
+def keep(purpose: str, document: Document | Referral, content: bytes, actor: Actor) -> StoredFile:
     """The stored file is named after the document's number, never after the upload."""
     stored = issued.keep_sealed(purpose, document, content, key=document.case.key, purpose=purpose, actor=actor)
     assert stored is not None  # noqa: S101

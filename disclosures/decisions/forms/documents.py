@@ -7,21 +7,21 @@ from typing import Any
 from django import forms
 from django.core.exceptions import ValidationError
 
-from common.regime import Body
 from common.rows import MOST_ROWS, Column, RowsFormField
 from disclosures.appeals import searches
 from disclosures.cases import related_rows
-from disclosures.cases.forms.parts import phrases_of
-from disclosures.cases.holders import Holders
-from disclosures.decisions.services.documents import Found, Held, grounds_of, parts_of
+from disclosures.decisions.forms.withholding import GroundChoices
+from disclosures.decisions.services.documents import Found, Held, parts_of
 from disclosures.kinds import RequestKind
-from disclosures.letters.reasons import phrase_for, worded
-from disclosures.models import DisclosureRequest, Document, Ground, Phrase, Referral
+from disclosures.models import DisclosureRequest, Document, Referral
 from web.forms import CaseForm, text_box
 
 _MOST_PAGES = 99_999
 _DOCUMENTS = (Column("title", "文書の件名", needed=True), Column("pages", "枚数", is_short=True))
-_MEDIA = (Column("colour_pages", "うちカラー", is_short=True), Column("discs", "光ディスク", is_short=True))
+_MEDIA = (
+    Column("colour_pages", "うちカラー", is_short=True, rare_case="カラー"),
+    Column("discs", "光ディスク", is_short=True, rare_case="ディスク"),
+)
 _TITLE_HELP = "件名は、請求者への通知書に使用します。開示しない情報は含めないでください。"
 Row = Mapping[str, str]
 
@@ -31,14 +31,11 @@ class DocumentsForm(CaseForm):
 
     lock = forms.IntegerField(widget=forms.HiddenInput)
     optional_notes = {"withheld": "ないときは空欄"}
-    blank_rows = 4
 
     def __init__(self, *args: Any, case: DisclosureRequest, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
         self.case = case
-        self.has_assembly = Body.ASSEMBLY in Holders(case).bodies()
-        self.grounds = {str(ground.pk): ground for ground in grounds_of(case)}
-        self.phrases = {f"{phrase.ground_id}-{phrase.pk}": phrase for phrase in phrases_of(case)}
+        self.choices = GroundChoices(case)
         # Each department may name as many as a table takes, so the limit is on what one saving adds.
         documents, parts = (
             len(related_rows.standing(case, name)) + MOST_ROWS for name in ("documents", "withholdings")
@@ -47,7 +44,6 @@ class DocumentsForm(CaseForm):
         self.fields["documents"] = RowsFormField(
             label="対象文書",
             columns=(*_DOCUMENTS, *media),
-            blank_rows=self.blank_rows,
             most=documents,
             help_text=_TITLE_HELP,
         )
@@ -55,23 +51,23 @@ class DocumentsForm(CaseForm):
             self.fields["withheld"] = RowsFormField(
                 label="開示しない部分",
                 columns=self._columns(),
-                blank_rows=self.blank_rows,
                 most=parts,
                 help_text=self._help(),
             )
 
     def _columns(self) -> list[Column]:
         columns = [Column("document", "文書の行", is_short=True), Column("part", "開示しない部分", needed=True)]
-        if self.grounds:
-            choices = _choices(self.grounds, self.phrases)
-            columns.append(Column("ground", "条文・文例", needed=not self.has_assembly, choices=choices))
-        return [*columns, Column("reason", "理由", needed=not self.grounds)]
+        if labels := self.choices.labels:
+            columns.append(Column("ground", "条文・文例", needed=not self.choices.has_assembly, choices=labels))
+        return [*columns, Column("reason", "理由", needed=not labels)]
 
     def _help(self) -> str:
         words = "「文書の行」には、上の対象文書の行番号を入力します（文書が1件のときは省略可）。"
-        if self.has_assembly:
+        if self.choices.has_assembly:
             words += "議会の文書は、条文を選択せず、理由のみを入力します。"
-        return f"{words}文例を選択したときは、「理由」にこの請求の具体的な事実を入力します。" if self.phrases else words
+        if self.choices.phrases:
+            words += "文例を選択したときは、「理由」にこの請求の具体的な事実を入力します。"
+        return words
 
     @staticmethod
     def rows_of(case: DisclosureRequest, documents: Sequence[Document]) -> dict[str, Any]:
@@ -106,22 +102,13 @@ class DocumentsForm(CaseForm):
         found = []
         for number, row in enumerate(documents, start=1):
             try:
-                found.append(Found(row["title"], _pages(row["pages"]), held.get(number, []), **_media(row)))
+                found.append(Found(row["title"], sheet_count(row["pages"]), held.get(number, []), **_media(row)))
             except ValidationError as fault:
                 self.add_error("documents", f"{number}行目：{fault.message}")
         return found
 
     def _held(self, row: Row) -> Held:
-        """A phrase brings its ground, and its words unless they were typed too."""
-        chosen = row.get("ground", "")
-        phrase = self.phrases.get(chosen)
-        ground = phrase.ground if phrase else self.grounds.get(chosen)
-        reason = row["reason"]
-        if phrase and phrase_for(self.case, phrase.text) not in reason:
-            reason = "".join(worded(phrase_for(self.case, phrase.text), reason))
-        if not reason:
-            raise ValidationError("「理由」を入力するか、文例を選択してください。")
-        return Held(row["part"], reason, ground)
+        return self.choices.held(row["part"], row.get("ground", ""), row["reason"])
 
 
 class EditDocumentsForm(DocumentsForm):
@@ -138,7 +125,7 @@ class EditDocumentsForm(DocumentsForm):
 
 
 class AnswerReferralForm(DocumentsForm):
-    """照会への回答: one page, to be filled in within a few minutes."""
+    """照会への回答 in the two grids of earlier releases, as a program still posts it."""
 
     is_held = forms.TypedChoiceField(
         label="保有の有無",
@@ -168,16 +155,8 @@ class AnswerReferralForm(DocumentsForm):
 
     def arguments(self) -> dict[str, Any]:
         """The service's arguments."""
-        return {name: self.cleaned_data[name] for name in ("is_held", "found", "opinion", "lock")}
-
-
-def _choices(grounds: Mapping[str, Ground], phrases: Mapping[str, Phrase]) -> dict[str, str]:
-    """Each ground, and behind it its phrases."""
-    found = {}
-    for key, ground in grounds.items():
-        found[key] = str(ground)
-        found |= {code: f"　文例：{one.title}" for code, one in phrases.items() if one.ground_id == ground.pk}
-    return found
+        found = dict(enumerate(self.cleaned_data["found"], start=1))
+        return {name: self.cleaned_data[name] for name in ("is_held", "opinion", "lock")} | {"found": found}
 
 
 def _number(text: str, words: str, most: int) -> int:
@@ -187,14 +166,15 @@ def _number(text: str, words: str, most: int) -> int:
     return int(plain)
 
 
-def _pages(text: str) -> int | None:
-    return _number(text, "枚数", _MOST_PAGES) if text else None
+def sheet_count(text: str, label: str = "枚数") -> int | None:
+    """Return None for an empty text. Raises ValidationError."""
+    return _number(text, label, _MOST_PAGES) if text else None
 
 
 def _media(row: Row) -> dict[str, int]:
     typed = [column for column in _MEDIA if row.get(column.name, "").strip("0０")]
     counts = {column.name: _number(row[column.name], column.label, _MOST_PAGES) for column in typed}
-    if counts.get("colour_pages", 0) > (_pages(row["pages"]) or 0):
+    if counts.get("colour_pages", 0) > (sheet_count(row["pages"]) or 0):
         raise ValidationError("「枚数」には、カラーを含む合計を入力してください。")
     return counts
 

@@ -50,6 +50,7 @@ class Found:
     withheld: Sequence[Held] = field(default_factory=tuple)
     colour_pages: int | None = None
     discs: int | None = None
+    purpose: str | None = None  # None leaves the stored one
 
 
 def grounds_of(case: DisclosureRequest) -> QuerySet:
@@ -124,7 +125,10 @@ def write_documents(
         if row is None:
             row = Document(case=case, referral=referral, position=following, **searches.ties(case))
             following += 1
-        row = write(row, actor, action, values, {"title": one.title})
+        texts = {"title": one.title}
+        if one.purpose is not None:
+            texts["purpose"] = one.purpose
+        row = write(row, actor, action, values, texts)
         write_withheld(row, one.withheld, actor, action)
 
 

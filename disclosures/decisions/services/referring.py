@@ -106,7 +106,7 @@ def may_identify(referral: Referral) -> bool:
 @transaction.atomic
 def identify_person(referral: Referral, *, purpose: str, actor: Actor) -> dict[str, str]:
     """照会の対象者の閲覧 by the department that is asked; logged with its purpose. Raises NoLongerAsked."""
-    referral = _locked(referral, actor, "identify_person")
+    referral = locked_referral(referral, actor, "identify_person")
     if not may_identify(referral):
         raise NoLongerAsked
     return read_data_subject(referral.case, purpose=purpose, actor=actor, action="identify_person")
@@ -120,7 +120,7 @@ def answer_referral(
 
     The office is told. Raises AlreadyAnswered, StaleEdit, NoSuchGround, ValidationError.
     """
-    referral = _locked(referral, actor, "answer_referral")
+    referral = locked_referral(referral, actor, "answer_referral")
     if referral.answered_on is not None:
         raise AlreadyAnswered
     referral.check_lock(lock)
@@ -150,7 +150,7 @@ def return_referral(referral: Referral, *, reason: str, due_on: date, on: date, 
 
     Raises NotAnswered, DocumentsDecided, DuePassed, ValidationError.
     """
-    referral = _locked(referral, actor, "return_referral")
+    referral = locked_referral(referral, actor, "return_referral")
     if referral.answered_on is None:
         raise NotAnswered
     if not (under_revision(referral.case) or searches.redeciding(referral.case)):
@@ -171,7 +171,7 @@ def remove_referral(referral: Referral, *, reason: str, on: date, actor: Actor) 
     Where it was asked again and has not answered, only that question is revoked, and its earlier answer holds.
     Raises DocumentsDecided, ReasonRequired.
     """
-    referral = _locked(referral, actor, "remove_referral")
+    referral = locked_referral(referral, actor, "remove_referral")
     if not (referral.answered_on or referral.return_reason) and (answers := earlier_answers(referral)):
         _spare(referral, f"{_named(referral.case)}の再度の照会は取り消されました。", on, actor)
         names = ("asked_on", "due_on", "question", "answered_on", "is_held", "opinion")
@@ -194,7 +194,7 @@ def _spare(referral: Referral, words: str, on: date, actor: Actor | None) -> Non
     tell_department(referral, f"{words}照会への回答は不要です。", on, actor, reverse("home"))
 
 
-def _locked(referral: Referral, actor: Actor, action: str) -> Referral:
+def locked_referral(referral: Referral, actor: Actor, action: str) -> Referral:
     """The referral as it stands, its request under lock: a department is asked about its own row, not the request."""
     case = DisclosureRequest.objects.select_for_update(of=("self",)).select_related("key").get(pk=referral.case_id)
     found = Referral.objects.standing().select_related("department").filter(pk=referral.pk).first()

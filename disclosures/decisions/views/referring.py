@@ -1,10 +1,13 @@
 """所管課への照会のページ: the office asks, each department answers on a page of its own."""
 
+from collections.abc import Iterator
+from contextlib import contextmanager
 from typing import Any
 
 from django.db.models import F
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import render
+from django.urls import reverse
 from django.utils import timezone
 from django.views.decorators.http import require_GET
 
@@ -15,14 +18,17 @@ from disclosures.cases.views.answering import AsksByDayView, RequestFormView, fi
 from disclosures.cases.views.number_columns import number_options
 from disclosures.cases.wording import present_subject
 from disclosures.decisions.earlier_answers import earlier_answers
+from disclosures.decisions.forms.answer import DRAFT_BUTTON, MARKER, AnswerForm
 from disclosures.decisions.forms.documents import AnswerReferralForm
 from disclosures.decisions.forms.referring import ReferRequestForm, ReturnReferralForm
+from disclosures.decisions.services import answering
 from disclosures.decisions.services import referring as services
 from disclosures.execution.remedies import remedy_of
 from disclosures.models import Referral
 from disclosures.requesters.forms import LookForm
 from disclosures.requesters.views.guarding import ConfidentialMixin, confidential
 from disclosures.requesters.views.reading import documents_shown, opened
+from history.errors import DomainError
 from organization import rules
 from organization.paper_approvals import works_alone
 from web.columns import Column
@@ -89,12 +95,61 @@ class ReferralFormView(RequestFormView):
 
 
 class AnswerReferralView(ReferralFormView):
-    form_class = AnswerReferralForm
-    form_takes = {"case": "object.case"}
-    service = services.answer_referral
+    """A POST without the page's marker is read as the two grids of earlier releases."""
+
+    service = answering.answer_with_originals
     heading = "照会への回答"
     submit_label = "回答"
     template_name = "disclosures/answer_referral.html"
+
+    @property
+    def is_released_post(self) -> bool:
+        return self.request.method == "POST" and MARKER not in self.request.POST
+
+    @property
+    def is_draft(self) -> bool:
+        return not self.is_released_post and DRAFT_BUTTON in self.request.POST
+
+    def get_form_class(self) -> Any:
+        return AnswerReferralForm if self.is_released_post else AnswerForm
+
+    def get_initial(self) -> dict[str, Any]:
+        return self.get_form_class().of(self.object)
+
+    def form_options(self) -> dict[str, Any]:
+        return {"case": self.object.case} if self.is_released_post else {"referral": self.object}
+
+    def validate(self, form: Any) -> bool:
+        is_valid = super().validate(form)
+        if not is_valid:
+            self._keep_uploads(form)
+        return is_valid
+
+    @contextmanager
+    def refusals_in(self, form: Any) -> Iterator[None]:
+        with super().refusals_in(form):
+            yield
+        if form.errors:
+            self._keep_uploads(form)
+
+    def _keep_uploads(self, form: Any) -> None:
+        if self.is_released_post or not form.uploads:
+            return
+        try:
+            form.show_kept(answering.keep_uploads(self.object, uploads=form.uploads, actor=self.user))
+        except DomainError:
+            form.add_error(None, "原本のファイルは、保存していません。")
+
+    def perform(self, form: Any) -> Any:
+        if self.is_draft:
+            return answering.save_answer_draft(self.object, actor=self.user, **form.arguments())
+        return super().perform(form)
+
+    def get_success_message(self, result: Any) -> str:
+        return "一時保存しました。回答は、まだ送っていません。" if self.is_draft else "回答しました。"
+
+    def get_next_url(self, result: Any) -> Any:
+        return reverse("answer_referral", args=[self.object.pk]) if self.is_draft else self.get_back_url()
 
     def page_context(self, form: Any) -> dict[str, Any]:
         return _context(self.request, self.object)

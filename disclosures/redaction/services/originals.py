@@ -35,11 +35,12 @@ def attach_original(document: Document, *, name: str, content: bytes, actor: Act
     """
     rules.require(actor, "attach_original", document)
     name = plain_name(name)
-    return _attach(document, name, content, page_sizes(content, name=name), actor)
+    return attach_examined(document, name, content, page_sizes(content, name=name), actor)
 
 
 @transaction.atomic
-def _attach(document: Document, name: str, content: bytes, sizes: list[Size], actor: Actor) -> Original:
+def attach_examined(document: Document, name: str, content: bytes, sizes: list[Size], actor: Actor) -> Original:
+    """Attach a file whose `sizes` have come from `page_sizes`. Raises NotPermitted, FileRefused."""
     action = "attach_original"
     document = locked(document, actor, action)
     case, digest = document.case, digest_of(content)

@@ -48,6 +48,7 @@ class ShownDocument:
     has_originals: bool = False
     note: str = ""  # what a ruling or a withdrawal has made of it
     before_ruling: "ShownDocument | None" = None
+    purpose: str = ""
 
 
 def documents_shown(
@@ -93,6 +94,8 @@ def _document(
     title = opened(row, "title", reads=reads)
     is_withdrawn = row.outcome is not None and row.outcome.kind == OutcomeKind.WITHDRAWN
     note = "取下げにより、請求の対象外です。" if is_withdrawn else ""
+    quantity = quantity_of(row, row.pages)
+    purpose = "" if case.erased_on else opened(row, "purpose", reads=reads)
     return ShownDocument(
-        number, title, quantity_of(row, row.pages), row.outcome, list(withheld), url, row.has_originals, note
+        number, title, quantity, row.outcome, list(withheld), url, row.has_originals, note, purpose=purpose
     )

@@ -1,0 +1,51 @@
+"""利用目的 (法第82条第1項): those that a department can name for a document, and those that it has named."""
+
+from dataclasses import dataclass
+from datetime import date
+
+from disclosures.cases.holders import Holders
+from disclosures.models import Letter
+from file_register.models import PersonalFileVersion
+from organization.models import Department
+from organization.models.departments import successors_on
+from registry.models import ActivityVersion
+
+
+@dataclass(frozen=True)
+class RegisteredPurpose:
+    """The purpose of a personal file or an activity, whose name it has."""
+
+    key: str
+    register: str
+    name: str
+    text: str
+
+
+def registered_purposes(department: Department, on: date) -> list[RegisteredPurpose]:
+    """Return the purposes of the department's files, and then of its activities."""
+    # A referral keeps the department that was asked, while a reorganization moves the registers.
+    departments = [department, *successors_on(department, on)]
+    purposes = []
+    for model, code, register in (
+        (PersonalFileVersion, "file", "個人情報ファイル"),
+        (ActivityVersion, "activity", "業務登録"),
+    ):
+        rows = model.objects.as_of(on).filter(department__in=departments).exclude(purpose="").order_by("name", "pk")
+        for pk, name, text in rows.values_list("pk", "name", "purpose"):
+            purposes.append(RegisteredPurpose(f"{code}-{pk}", register, name, text.strip()))
+    return purposes
+
+
+def named_purposes(letter: Letter) -> str:
+    """Return what the departments named for the letter's documents, a line each.
+
+    The result is empty if one document has none, because a part of the purposes would be read as all of them.
+    """
+    if letter.outcome is None:
+        return ""
+    holders = Holders(letter.case)
+    documents = holders.documents_held(letter.outcome, letter.organ, is_overturned=letter.follows_ruling)
+    purposes = [document.opened("purpose") for document in documents]
+    if not all(purposes):
+        return ""
+    return "\n".join(dict.fromkeys(purposes))

@@ -17,10 +17,15 @@ from disclosures.appeals.services.parties import list_parties
 from disclosures.cases.open_points import refusals
 from disclosures.cases.services.closing import owed_after_ruling, resume_for_appeal
 from disclosures.kinds import ACT_BEGINS
+from disclosures.letters.drafting import FAMILY
+from disclosures.letters.layout_blanks import unnamed_fault, with_names
 from disclosures.models import Appeal, DisclosureRequest, Ground, Phrase, ProofKind, TermPolicy
 from history.keys import WrongKeys
 from history.writing import SYSTEM
 from organization.demo import read_fixture
+from printing import parts
+from printing.layouts import SEED
+from printing.models import SheetLayout
 
 ACTION, REASON = "edit_reference", "法令の条文に合わせた更新"
 # Model, field, the text as it was seeded, and today's.
@@ -70,11 +75,12 @@ def after_migrate(using: str, **kwargs: Any) -> None:
         return
     try:
         update_reference_data()
+        name_layout_blanks()
     except WrongKeys:  # a restore is rehearsed without the municipality's keys
         sys.stderr.write(
             "鍵が合わないため、開示等請求のマスタは更新していません。鍵を設定して migrate を実行してください。\n"
         )
-    for warning in policy_warnings():
+    for warning in (*policy_warnings(), *layout_warnings()):
         sys.stderr.write(f"{warning}\n")
 
 
@@ -84,6 +90,25 @@ def policy_warnings() -> Iterator[str]:
         if beyond := policy.beyond_the_act():
             limits = "".join(beyond.values())
             yield f"警告：期限の方針「{policy}」が法の範囲を超えています。{limits}マスタ管理で修正してください。"
+
+
+def layout_warnings() -> Iterator[str]:
+    """A sentence for each layout of a letter with a blank that could not be named. Its page says the same."""
+    for layout in SheetLayout.objects.filter(code__startswith=FAMILY):
+        for path, text in parts.texts_of(layout.as_mapping()).items():
+            if fault := unnamed_fault(path, text):
+                yield f"警告：様式「{layout.name}」（{layout.period}）の開示の実施：{fault}"
+
+
+@transaction.atomic
+def name_layout_blanks() -> None:
+    """Name the blanks in the layouts that the office has edited. Drafts print from their own words, and stay."""
+    for layout in SheetLayout.objects.filter(code__startswith=FAMILY):
+        texts = {path: with_names(path, text) for path, text in parts.texts_of(layout.as_mapping()).items()}
+        wording = parts.with_texts(layout.as_mapping(), texts)["wording"]
+        if wording != layout.wording:
+            layout.wording = wording
+            layout.save_as(SYSTEM, action=SEED, reason="記入欄を差込み項目に変更")
 
 
 @transaction.atomic

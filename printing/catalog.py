@@ -46,7 +46,7 @@ class Sheet:
     Japanese names of the wording's keys, and `placeholders(layout)` names with their meanings that all its texts may
     use; without it a text may use those that the defaults have in the same part. `essentials` are the
     placeholders and words that the law asks for: an edit must not drop them. `part_fault(layout, path, text)` says why
-    a text's placeholders do not suit its part.
+    a text's placeholders do not suit its part. `part_text(path, text)` gives a typed text as it is stored.
     """
 
     code: str
@@ -69,6 +69,7 @@ class Sheet:
     essentials: Collection[str] = ()
     part_fault: Callable[[Layout, tuple[str, ...], str], str] | None = None
     standing: Callable[[Any, date], str] = lambda row, day: ""
+    part_text: Callable[[tuple[str, ...], str], str] = lambda path, text: text
 
 
 _SHEETS: dict[str, Sheet] = {}

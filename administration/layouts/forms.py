@@ -93,7 +93,9 @@ class LayoutForm(StepForm):
 
     def typed(self) -> Layout:
         """The layout as the fields hold it, right or wrong."""
-        texts: dict[Path, Any] = {path: self._text(name) for name, path in self.paths.items()}
+        texts: dict[Path, Any] = {
+            path: self.sheet.part_text(path, self._text(name)) for name, path in self.paths.items()
+        }
         if "draft_mark" in self.fields:
             texts[_DRAFT_MARK] = bool(self["draft_mark"].value())
         layout = parts.with_texts(self.stored, texts)

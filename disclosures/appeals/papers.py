@@ -15,7 +15,7 @@ from disclosures.appeals.rules import UPHOLDING, parties_of
 from disclosures.cases import related_rows
 from disclosures.deadlines.office_days import OfficeDays
 from disclosures.kinds import RequestKind
-from disclosures.letters.days import days_in, section_of
+from disclosures.letters.days import section_of
 from disclosures.models import Appeal, EventKind, Letter, LetterKind, OutcomeKind, Ruling
 from printing.prose.filling import TO_FILL, letters
 
@@ -23,7 +23,6 @@ _MAIN = "ruling"
 # What the 審査庁 has written of the 裁決 itself (行政不服審査法第50条第1項), by the keys of the sections.
 _BODY = (_MAIN, "outline", "claim", "defence", "reason", "departure")
 _RECITALS = ("later", "course", "submissions", "again")
-REBUTTAL = "rebuttal"
 _DISMISSALS: dict[str, str] = {
     Ruling.REJECTED: "本件審査請求を棄却する。",
     Ruling.INADMISSIBLE: "本件審査請求を却下する。",
@@ -98,12 +97,12 @@ def why_ended(appeal: Appeal) -> str:
 
 def usual_reply_day(letter: Letter, day: date) -> str:
     """What a 弁明書 of that day proposes for the 反論書, where no period was registered."""
-    return format_date(OfficeDays().open_day(day + TIME_TO_REPLY)) if letter.kind == LetterKind.DEFENCE else ""
+    proposed = proposed_reply_day(letter, day)
+    return format_date(proposed) if proposed else ""
 
 
-def reply_day(letter: Letter) -> date | None:
-    """The day that a 弁明書 gives for the 反論書."""
-    return max(days_in(section_of(letter, REBUTTAL), letter.paper_day), default=None)
+def proposed_reply_day(letter: Letter, day: date) -> date | None:
+    return OfficeDays().open_day(day + TIME_TO_REPLY) if letter.kind == LetterKind.DEFENCE else None
 
 
 def _argued(letter: Letter) -> str:

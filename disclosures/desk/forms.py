@@ -23,10 +23,10 @@ from disclosures.decisions.services.deciding import is_held_by_nobody
 from disclosures.decisions.services.documents import undecided_rows
 from disclosures.desk import senders
 from disclosures.kinds import RequestKind
-from disclosures.letters import blanks, defaults
+from disclosures.letters import blanks, defaults, values
 from disclosures.letters.carrying import FACTS, SET_ASIDE
 from disclosures.letters.facts import senders_of
-from disclosures.letters.forms import LetterForm
+from disclosures.letters.forms import VALUE, LetterForm
 from disclosures.letters.gaps import IN_CASE
 from disclosures.letters.reasons import says_nothing
 from disclosures.letters.services import words_of
@@ -34,7 +34,8 @@ from disclosures.models import DisclosureRequest, Document, Letter, Method, Outc
 from printing.prose.filling import TO_FILL
 from web.obstacles import Obstacle
 
-ROW_PREFIXES = ("text_", "line_", "blank_", "purpose_")
+ROW_PREFIXES = ("text_", "line_", "blank_", "purpose_", VALUE)
+_NAMED_AFTER_TEXT = ("text_", "line_", VALUE)
 _EXECUTION, _PURPOSE = "text_execution", "text_purpose"
 _UNUSUAL = ("decided_on", "is_as_wished", "documents", "part", "leaves_rest", "organ", "basis", "unheard")
 _ADOPTED = "adopted"
@@ -247,13 +248,15 @@ class RowsForm(LetterForm):
 
     def add_prefix(self, field_name: str) -> str:
         """A field is named after the text that it replaces: another decision drafts another text, which then holds."""
-        is_text = field_name.startswith(("text_", "line_"))
+        is_text = field_name.startswith(_NAMED_AFTER_TEXT)
         return _named_after(field_name, self.drafted[field_name]) if is_text else field_name
 
     def _add_fields(self, place: int, known: defaults.Defaults, names: Iterator[str]) -> Iterator[str]:
         line, name = self.lines[place], f"line_{place}"
         fact = self.printed.get(said := _split(line)[1])
-        for blank in blanks.blanks_of(line):
+        value_fields = [VALUE + one for one in values.names_in(self.words, line) if VALUE + one in self.fields]
+        yield from value_fields
+        for blank in self._blanks_in(line):
             self.fields[name := next(names)].initial = known.of(blank)
             yield name
         if TO_FILL not in line and not (fact == "copy_cost" and fact in self.fixed):  # it follows the sheets
@@ -261,7 +264,11 @@ class RowsForm(LetterForm):
             initial = (known.place() or said) if fact == "office" else said
             self.fields[name] = forms.CharField(label=_heading(line), required=False, max_length=400, initial=initial)
             self.needed |= {name}
-            yield name
+            if not value_fields:  # such a line is changed by its values; a program may still send its text
+                yield name
+
+    def _blanks_in(self, line: str) -> list[blanks.Blank]:
+        return blanks.blanks_of(line, keys=values.blank_names(self.words, line))
 
     def clean(self) -> dict[str, object]:
         """Put the lines and the chosen purposes into their sections."""
@@ -285,13 +292,14 @@ class RowsForm(LetterForm):
             found.append(self._row("利用目的", given.get(_PURPOSE, ""), "、".join(self._chosen()), names))
         lines = given.get(_EXECUTION, "").splitlines()
         for line, drafted, names in zip(lines, self.lines, self.line_fields, strict=False):
-            source = defaults.source_of(blanks.blanks_of(drafted), self.printed.get(_split(drafted)[1], ""))
+            source = defaults.source_of(self._blanks_in(drafted), self.printed.get(_split(drafted)[1], ""))
             found.append(self._row(_heading(line), _split(line)[1], source, names))
         others = dict.fromkeys(gap.field for gap in gaps if gap.field in self.fields and gap.code != IN_CASE)
         shown = {"number", _PURPOSE, *([_EXECUTION] if self.lines else [])}
         texts = others | {f"text_{key}": None for key in self.keys if has_all and self.drafted[f"text_{key}"]}
         for name in (name for name in texts if name not in shown):
-            found.append(self._row(str(self[name].label), "" if name in others else given.get(name, ""), "", [name]))
+            names = [name, *(one for one, text_field in self.value_fields.items() if text_field == name)]
+            found.append(self._row(str(self[name].label), "" if name in others else given.get(name, ""), "", names))
         return found
 
     def _row(self, label: str, value: str, source: str, names: Sequence[str]) -> Row:
@@ -309,7 +317,7 @@ def _named_after(name: str, text: str) -> str:
 
 def plain_name(name: str) -> str:
     """Of a field of `RowsForm`, without the text after which it is named."""
-    return name.rpartition("_")[0] if name.startswith(("text_", "line_")) else name
+    return name.rpartition("_")[0] if name.startswith(_NAMED_AFTER_TEXT) else name
 
 
 def _split(line: str) -> tuple[str, str]:

@@ -16,10 +16,8 @@ from disclosures.execution.accounts import Account
 from disclosures.execution.handovers import Disclosed, disclosed_by, present_application
 from disclosures.execution.prices import Quantity, cost_of, handed_quantity, quantity_of, total_of
 from disclosures.execution.services.fees import schedule_on
-from disclosures.letters.days import section_of
 from disclosures.letters.defaults import notified_postage
-from disclosures.letters.offer import offered_days
-from disclosures.letters.waiting import EXECUTION
+from disclosures.letters.told import told_by
 from disclosures.models import (
     AT_THE_COUNTER,
     Application,
@@ -129,7 +127,7 @@ class Plan:
 
     @cached_property
     def offered_days(self) -> list[date]:
-        return offered_days(section_of(self.letter, EXECUTION), self.letter.paper_day) if self.letter else []
+        return list(told_by(self.letter).offered_days)
 
     def why_early(self, day: date) -> str:
         """Return a sentence if a visit on that day was neither offered nor agreed."""
@@ -176,7 +174,8 @@ class Plan:
             return cost_of(self.quantity(new), self.schedule, method) if new else 0
         return cost_of(quantity, self.schedule, method)
 
-    def postage(self, method: str) -> int:
+    def postage(self, method: str) -> int | None:
+        """Return None where neither the notice nor a 申出 has it."""
         if method != Method.SENDING:
             return 0
         if self.application and self.application.method == method:
@@ -187,7 +186,8 @@ class Plan:
     def cost(self) -> int | None:
         """Return the cost of what is due, with its postage, or None where it cannot be computed."""
         copy_cost = self.copy_cost(self.method, self.due_documents, self.quantity(self.due_documents))
-        return None if copy_cost is None else copy_cost + self.postage(self.method)
+        postage = self.postage(self.method)
+        return None if copy_cost is None or postage is None else copy_cost + postage
 
     @cached_property
     def account(self) -> Account:

@@ -41,7 +41,7 @@ def _notice_values(outcome: Outcome) -> Values:
     return _head(outcome.case, plan.today) | {
         "method": Method(plan.method).label if plan.method else "",
         "copies": str(plan.quantity(plan.due_documents)),
-        "copy_cost": _yen(plan.cost and plan.cost - postage),
+        "copy_cost": _yen(plan.cost and plan.cost - (postage or 0)),
         "postage": _yen(postage),
         "credit": _yen(plan.account.credit),
         "amount": "" if plan.unpaid is None else f"{plan.unpaid:,}円",
@@ -55,7 +55,7 @@ def _receipt_values(payment: Payment) -> Values:
     return _head(payment.case, payment.paid_on) | {"copies": copies, "amount": amount}
 
 
-def _paid_for(payment: Payment) -> tuple[str, int]:
+def _paid_for(payment: Payment) -> tuple[str, int | None]:
     """Return the copies and the postage. Nobody has said how a part payment divides, so it names no postage."""
     plan = Plan(payment.outcome, payment.paid_on)
     executions = plan.account.paid_for.get(payment, [])
@@ -64,7 +64,7 @@ def _paid_for(payment: Payment) -> tuple[str, int]:
     if len(executions) == 1:
         execution = executions[0]
         postage = execution.application.postage if execution.application else notified_postage(execution.outcome)
-        covers_postage = execution.method == Method.SENDING and postage <= payment.amount == execution.charge
+        covers_postage = execution.method == Method.SENDING and (postage or 0) <= payment.amount == execution.charge
         return str(handed_quantity(execution)), postage if covers_postage else 0
     if not executions and payment.amount == plan.cost:
         return str(plan.quantity(plan.due_documents)), plan.postage(plan.method)

@@ -1,4 +1,4 @@
-"""The blanks in a letter's text. The words around each give its field a label, and say what may be typed there."""
+"""The blanks in a letter's text, and what may be typed there. One without a name goes by the words around it."""
 
 import re
 import unicodedata
@@ -11,14 +11,16 @@ from django.core.exceptions import ValidationError
 
 from common.formfields import ClockField, WholeDateField
 from common.wareki import format_date
+from disclosures.letters.named_blanks import NAMED, Kind
 from printing.prose.filling import TO_FILL
 
 FROM, UNTIL = "から", "まで"
-_DAY, _HOUR, _DAYS, _YEN = "年月日", "時", "日", "円"
-_HELP = {_DAY: "年月日を入力します。", _HOUR: "例：9、8:30、午後5時", _DAYS: "例：3", _YEN: "例：110"}
+HOUR = "時"
+UNITS = {Kind.DAYS: "日", Kind.YEN: "円"}
+HELP = {Kind.DAY: "年月日を入力します。", Kind.HOUR: "例：9、8:30、午後5時", Kind.DAYS: "例：3", Kind.YEN: "例：110"}
 _NUMBERS = {
-    _DAYS: re.compile(r"([0-9]{1,3})(?:日間?)?"),
-    _YEN: re.compile(r"[¥\\]?([0-9]{1,7}|[0-9]{1,3},[0-9]{3})円?"),
+    Kind.DAYS: re.compile(r"([0-9]{1,3})(?:日間?)?"),
+    Kind.YEN: re.compile(r"[¥\\]?([0-9]{1,7}|[0-9]{1,3},[0-9]{3})円?"),
 }
 _MONTH_DAY = re.compile(r"([0-9]{1,2})[月/.-][0-9]{1,2}(?:日|$|(?=\())")
 # A day without a year that lies less than this behind the letter is a past day, not one of next year.
@@ -26,39 +28,44 @@ _HALF_YEAR = timedelta(days=183)
 
 
 class Blank(NamedTuple):
-    """`name`: what its line calls it; `before` and `after`: the words up to the next blank."""
+    """`name`: what its line calls it; `before` and `after`: the words up to the next blank; `key`: its stored name."""
 
     name: str
     before: str
     after: str
+    key: str = ""
 
     @property
     def label(self) -> str:
         """「開始時刻」 for the first blank of 「・時間　（記入してください）時から…」."""
-        end = "開始" if self.after.removeprefix(_HOUR).startswith(FROM) else "終了"
-        if self.kind == _HOUR:
+        if self.key:
+            return NAMED[self.key].label
+        end = "開始" if self.after.removeprefix(HOUR).startswith(FROM) else "終了"
+        if self.kind == Kind.HOUR:
             return f"{end}時刻" if self.name == "時間" else f"{self.name}（{end}時刻）"
         if self.after.startswith((FROM, UNTIL)):
-            return f"{self.name}（{end}{'日' if self.kind == _DAY else ''}）"
-        return f"{self.name}（{_YEN}）" if self.kind == _YEN else self.name
+            return f"{self.name}（{end}{'日' if self.kind == Kind.DAY else ''}）"
+        return f"{self.name}（円）" if self.kind == Kind.YEN else self.name
 
     @property
-    def kind(self) -> str:
-        """What it holds; empty for free text."""
+    def kind(self) -> Kind | None:
+        """What it holds; None for free text."""
+        if self.key:
+            return NAMED[self.key].kind
         if self.after.startswith((FROM, UNTIL)):
-            return _DAY if self.name.endswith(("日", "期間")) else ""
-        if self.after.startswith((_HOUR + FROM, _HOUR + UNTIL)):
-            return _HOUR
-        return self.after[:1] if self.after[:1] in _NUMBERS else ""
+            return Kind.DAY if self.name.endswith(("日", "期間")) else None
+        if self.after.startswith((HOUR + FROM, HOUR + UNTIL)):
+            return Kind.HOUR
+        return next((kind for kind, unit in UNITS.items() if self.after.startswith(unit)), None)
 
     @property
     def help_text(self) -> str:
         """For its field."""
-        return _HELP.get(self.kind, "")
+        return HELP[self.kind] if self.kind else ""
 
 
-def blanks_of(text: str, heading: str = "") -> list[Blank]:
-    """In their order; `heading` names those that their line does not."""
+def blanks_of(text: str, heading: str = "", keys: Sequence[str] | None = None) -> list[Blank]:
+    """In their order; `heading` names those that their line does not. `keys` holds the stored name of each."""
     found = []
     for line in text.splitlines():
         name = heading
@@ -66,37 +73,78 @@ def blanks_of(text: str, heading: str = "") -> list[Blank]:
             if before.endswith("　"):
                 name = re.split("[、。]", before)[-1].strip("・　") or name
             found.append(Blank(name, before, after))
-    return found
+    if keys is None:
+        return found
+    return [blank._replace(key=key) for blank, key in zip(found, keys, strict=True)]
 
 
-def read(text: str, typed: Sequence[str], paper_day: date) -> tuple[list[str], dict[int, str]]:
+def likely_name(blank: Blank) -> str:
+    """Return the name that the words around a blank suggest, in a layout or a draft that gives it none."""
+    is_start = blank.after.removeprefix(HOUR).startswith(FROM)
+    if blank.kind == Kind.DAY and "実施できる" in blank.name:
+        return "first_day" if is_start else "last_day"
+    if blank.kind == Kind.HOUR and blank.name.endswith("時間"):
+        return "opens" if is_start else "closes"
+    if blank.kind == Kind.DAYS and "準備に要する日数" in blank.before:
+        return "preparation_days"
+    if blank.kind == Kind.YEN and "送付に要する費用" in blank.before:
+        return "postage"
+    return ""
+
+
+def read(
+    text: str, typed: Sequence[str], paper_day: date, keys: Sequence[str] | None = None
+) -> tuple[list[str], dict[int, str]]:
     """What was typed for each blank as the letter spells it, and what is wrong, by the blank's position."""
-    blanks, values, errors = blanks_of(text), list(typed), {}
-    moments: dict[int, date | time] = {}
-    for place, (blank, value) in enumerate(zip(blanks, typed, strict=True)):
-        plain = "".join(unicodedata.normalize("NFKC", value).split()).removesuffix(FROM).removesuffix(UNTIL)
-        if not (value and blank.kind):
+    blanks, texts, errors = blanks_of(text, keys=keys), list(typed), {}
+    values: dict[int, str] = {}
+    for place, (blank, given) in enumerate(zip(blanks, typed, strict=True)):
+        if not (given and blank.kind):
             continue
         try:
-            if blank.kind == _DAY:
-                moments[place] = day = _day(plain, paper_day)
-                values[place] = format_date(day)
-            elif blank.kind == _HOUR:
-                moments[place], values[place] = _hour(plain, blank)
-            else:
-                values[place] = _number(plain, blank.kind)
+            values[place] = coming_value_of(blank.kind, given, paper_day, blank.before)
+            texts[place] = spelled(blank.kind, values[place], blank.before)
         except ValidationError as refusal:
             errors[place] = "".join(refusal.messages)
-    return values, errors | dict(_reversed(blanks, moments))
+    return texts, errors | dict(_reversed(blanks, values))
 
 
-def filled(text: str, values: Sequence[str]) -> str:
+def filled(text: str, values: Sequence[str], keys: Sequence[str] | None = None) -> str:
     """`text` with one value of `read` for each blank; an empty value leaves its blank."""
     first, *rest = text.split(TO_FILL)
     return first + "".join(
         value + _behind(blank, part) if value else TO_FILL + part
-        for blank, value, part in zip(blanks_of(text), values, rest, strict=True)
+        for blank, value, part in zip(blanks_of(text, keys=keys), values, rest, strict=True)
     )
+
+
+def value_of(kind: Kind, typed: str, paper_day: date, before: str = "") -> str:
+    """Return what was typed as it is stored: a day or a time in ISO form, or figures. Raises ValidationError."""
+    plain = "".join(unicodedata.normalize("NFKC", typed).split()).removesuffix(FROM).removesuffix(UNTIL)
+    if kind == Kind.DAY:
+        return _day(plain, paper_day).isoformat()
+    if kind == Kind.HOUR:
+        return _hour(plain, _half_of_day(before)).isoformat("minutes")
+    return _number(plain, kind)
+
+
+def coming_value_of(kind: Kind, typed: str, paper_day: date, before: str = "") -> str:
+    """As `value_of`, but a day before the letter's own is refused."""
+    value = value_of(kind, typed, paper_day, before)
+    if kind == Kind.DAY and date.fromisoformat(value) < paper_day:
+        raise ValidationError(f"書類の日付（{format_date(paper_day)}）以後の日を入力してください。")
+    return value
+
+
+def spelled(kind: Kind, value: str, before: str = "") -> str:
+    """Return a stored value as a letter prints it after the words `before`."""
+    if kind == Kind.DAY:
+        return format_date(date.fromisoformat(value))
+    if kind != Kind.HOUR:
+        return f"{int(value):,}"
+    at = time.fromisoformat(value)
+    hour = at.hour - 12 if _half_of_day(before) == "午後" and at.hour > 12 else at.hour
+    return f"{hour}時{at.minute}分" if at.minute else f"{hour}時"
 
 
 def is_filling_of(line: str, pattern: str) -> bool:
@@ -115,39 +163,42 @@ def is_filling_of(line: str, pattern: str) -> bool:
 
 def _behind(blank: Blank, words: str) -> str:
     """A time brings its own 時, since minutes may follow it."""
-    return words.removeprefix(_HOUR) if blank.kind == _HOUR else words
+    return words.removeprefix(HOUR) if blank.kind == Kind.HOUR else words
 
 
 def _day(text: str, paper_day: date) -> date:
     if short := _MONTH_DAY.match(text):
         is_next_year = date(paper_day.year, min(max(int(short[1]), 1), 12), 28) < paper_day - _HALF_YEAR
         text = f"{paper_day.year + is_next_year}{'年' if '月' in short[0] else text[len(short[1])]}{text}"
-    day: date | None = WholeDateField().clean(text)
-    if day is None or day < paper_day:
-        raise ValidationError(f"書類の日付（{format_date(paper_day)}）以後の日を入力してください。")
+    day: date = WholeDateField().clean(text)
     return day
 
 
-def _hour(text: str, blank: Blank) -> tuple[time, str]:
+def _half_of_day(before: str) -> str:
     """A layout may print 午前 or 午後 before the blank itself."""
-    half = blank.before[-2:] if blank.before.endswith(("午前", "午後")) else ""
-    at: time = ClockField().clean(half + text.removeprefix(half) + (_HOUR if text.isdecimal() else ""))
-    hour = at.hour - 12 if half == "午後" and at.hour > 12 else at.hour
-    return at, f"{hour}時{f'{at.minute}分' if at.minute else ''}"
+    return before[-2:] if before.endswith(("午前", "午後")) else ""
 
 
-def _number(text: str, unit: str) -> str:
-    if not (found := _NUMBERS[unit].fullmatch(text)):
-        raise ValidationError(f"{'日数' if unit == _DAYS else '金額'}を、整数で入力してください（{_HELP[unit]}）。")
-    return f"{int(found[1].replace(',', '')):,}"
+def _hour(text: str, half: str) -> time:
+    at: time = ClockField().clean(half + text.removeprefix(half) + (HOUR if text.isdecimal() else ""))
+    return at
 
 
-def _reversed(blanks: Sequence[Blank], moments: dict[int, date | time]) -> Iterator[tuple[int, str]]:
-    for place, end in moments.items():
-        start = moments.get(place - 1)
-        if not blanks[place].before.removeprefix(_HOUR).startswith(FROM):
+def _number(text: str, kind: Kind) -> str:
+    if not (found := _NUMBERS[kind].fullmatch(text)):
+        raise ValidationError(f"{'日数' if kind == Kind.DAYS else '金額'}を、整数で入力してください（{HELP[kind]}）。")
+    return str(int(found[1].replace(",", "")))
+
+
+def _reversed(blanks: Sequence[Blank], values: dict[int, str]) -> Iterator[tuple[int, str]]:
+    """Days and times in ISO form compare as texts."""
+    for place, end in values.items():
+        blank = blanks[place]
+        start = values.get(place - 1)
+        is_end = blank.key in ("last_day", "closes") or blank.before.removeprefix(HOUR).startswith(FROM)
+        if not (start and is_end and blanks[place - 1].kind == blank.kind):
             continue
-        if isinstance(start, date) and isinstance(end, date) and end < start:
-            yield place, f"開始の日（{format_date(start)}）以後の日を入力してください。"
-        if isinstance(start, time) and isinstance(end, time) and end <= start:
+        if blank.kind == Kind.DAY and end < start:
+            yield place, f"開始の日（{spelled(Kind.DAY, start)}）以後の日を入力してください。"
+        if blank.kind == Kind.HOUR and end <= start:
             yield place, "開始の時刻より後の時刻を入力してください。"

@@ -5,10 +5,11 @@ facts or the layout have changed since: the first is kept, with the new facts in
 new but for its blanks and, in 開示の実施, the items that are drafted as before.
 """
 
+from datetime import date
 from hashlib import sha256
 from typing import Any
 
-from disclosures.letters import blanks
+from disclosures.letters import blanks, values
 from disclosures.letters.drafting import Words
 from history.facts import Fact, changes
 from printing.letterhead import SEALS
@@ -34,7 +35,7 @@ def has_own_title(words: Words) -> bool:
     return not letters(words["title"]) or _was_edited(words, "title", words["title"])
 
 
-def carry_over(old: Words, new: Words) -> None:
+def carry_over(old: Words, new: Words, paper_day: date) -> None:
     """Put into `new` what was typed into `old`."""
     before, drafted = {name: part[key] for name, (part, key) in _parts(old).items()}, old.get(_DRAFTED, {})
     before |= old.get(SET_ASIDE, {})
@@ -56,6 +57,7 @@ def carry_over(old: Words, new: Words) -> None:
             is_kept = drafted[name] == _digest(as_before) and not is_emptied
             fresh = _with_items(part[key], typed, drafted.get(_ITEMS, [])) if name == _EXECUTION else part[key]
             part[key] = updated if is_kept else _with_blanks(fresh, typed)
+    values.carry_over(old, new, paper_day)
 
 
 def replace_lines(words: Words, before: Words, after: Words) -> None:

@@ -9,9 +9,10 @@ from common.regime import Regime
 from disclosures.appeals import papers
 from disclosures.cases.holders import Holders, is_outside_the_act
 from disclosures.deadlines.notices import is_of_earlier_term
-from disclosures.letters import offer, reasons, sources, typed_texts
+from disclosures.letters import offer, reasons, sources, typed_texts, values
 from disclosures.letters.drafting import CONTACT, Words, has_address, tells_disclosure
 from disclosures.letters.naming import house_of, key_of
+from disclosures.letters.value_cautions import value_cautions
 from disclosures.letters.waiting import EXECUTION
 from disclosures.models import DisclosureRequest, Letter, LetterKind
 from disclosures.redaction import letters as redaction
@@ -23,6 +24,7 @@ def warnings_of(letter: Letter, words: Words) -> Iterator[str]:
     """About a draft, a sentence each."""
     yield from reasons.doubts(letter, words)
     yield from sources.rewordings(words)
+    yield from value_cautions(letter, words)
     yield from _shortened_period(letter)
     yield from _principal_address(letter, words)
     yield from typed_texts.undrafted(letter, words)
@@ -71,7 +73,8 @@ def _absent_items(letter: Letter, words: Words) -> list[str]:
     if not tells_disclosure(letter) or letter.case.regime != Regime.ACT:
         return []
     written = "".join(one["text"] for one in words["sections"] if one["key"] == EXECUTION)
-    absent = [item for item in offer.ITEMS if item not in written]
+    printed = {offer.ITEM_OF.get(name) for line in values.lines_of(words) for name in line.names}
+    absent = [item for item in offer.ITEMS if item not in written and item not in printed]
     return [] if absent and is_outside_the_act(letter.case, letter.organ) else absent
 
 

@@ -8,7 +8,7 @@ from contextlib import suppress
 from datetime import date
 
 from common.wareki import DateTextError, parse
-from disclosures.models import Letter, LetterKind, Outcome
+from disclosures.models import Letter, LetterKind
 
 EXECUTE_ON = "execute_on"
 # They tell a third party on which day the data is disclosed (法第86条第3項, 第107条第1項).
@@ -33,11 +33,3 @@ def section_of(letter: Letter | None, key: str) -> str:
     """What a stored letter says in one section; empty where there is no such letter or section."""
     sections = json.loads(letter.opened("words"))["sections"] if letter else []
     return "".join(one["text"] for one in sections if one["key"] == key)
-
-
-def announced_days(outcome: Outcome, since: date, until: date) -> Iterator[date]:
-    """The days of execution that third parties were told in this period; they may rely on them."""
-    sent = outcome.letters.issued().filter(kind__in=ANNOUNCING, paper_day__range=(since, until))
-    for letter in sent.exclude(third_party__is_removed=True).exclude(appeal__is_removed=True):
-        letter.case = outcome.case
-        yield min(days_in(section_of(letter, EXECUTE_ON), letter.paper_day), default=since)

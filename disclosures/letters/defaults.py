@@ -12,23 +12,18 @@ from disclosures.cases import related_rows
 from disclosures.cases.holders import Holders
 from disclosures.deadlines.office_days import OfficeDays
 from disclosures.letters import waiting
-from disclosures.letters.blanks import Blank
+from disclosures.letters.blanks import Blank, likely_name
 from disclosures.letters.days import section_of
-from disclosures.letters.offer import hours_in, offered_days
+from disclosures.letters.named_blanks import NAMED
+from disclosures.letters.offer import hours_in
+from disclosures.letters.told import told_by, told_in
 from disclosures.models import ExecutionPolicy, Letter, LetterKind, Outcome, Revision
 from file_register.defaults import typed_counter
 from file_register.models import PersonalFileVersion
 from organization.models import Department
 from organization.models.departments import successors_on
-from printing.prose.filling import letters
 from registry.models import ActivityVersion
 
-# By the words before and after a blank, the field of ExecutionPolicy that fills it.
-_SETTINGS = {
-    ("実施できる日", "から"): "first_day", ("実施できる日", "まで"): "last_day",
-    ("時間", "時から"): "opens", ("時間", "時まで"): "closes",
-    ("準備に要する日数", "日"): "preparation_days", ("送付に要する費用", "円"): "postage",
-}  # fmt: skip
 # By the code of the fact that a line prints, where the clerk finds it.
 _SOURCES = {"office": "課の設定", "copy_cost": "枚数", "payment": "手数料と費用", "reduction": "手数料と費用"}
 
@@ -65,8 +60,7 @@ class Defaults:
 def first_visit_day(letter: Letter, words: Mapping[str, Any], since: date) -> date:
     """Where a letter's new date has used up the days that it left for the post, leave the office's usual ones again."""
     day = letter.paper_day
-    text = "".join(section["text"] for section in words["sections"] if section["key"] == waiting.EXECUTION)
-    offered = offered_days(text, since)
+    offered = told_in(words, since).offered_days
     if letter.case.wished_on or not (offered and since < offered[0] <= day):
         return day
     lead = ExecutionPolicy.objects.values_list("first_day", flat=True).first()
@@ -107,10 +101,8 @@ def new_settings(letter: Letter, filled: Iterable[tuple[Blank, str]]) -> dict[st
 
 
 def _setting(blank: Blank) -> str:
-    fits = (
-        name for (ends, unit), name in _SETTINGS.items() if blank.name.endswith(ends) and blank.after.startswith(unit)
-    )
-    return next(fits, "")
+    name = blank.key or likely_name(blank)
+    return NAMED[name].setting if name else ""
 
 
 def source_of(blanks: Iterable[Blank], fact: str) -> str:
@@ -142,10 +134,9 @@ def earlier_purpose(letter: Letter) -> str:
     return _notified(outcome.earlier, "purpose", organ=letter.organ)
 
 
-def notified_postage(outcome: Outcome) -> int:
-    """What its notice named, which may differ from the setting; 0 where that is no plain amount."""
-    found = re.search(r"送付に要する費用(\d+)円", letters(_notified(outcome, waiting.EXECUTION)))
-    return int(found[1]) if found else 0
+def notified_postage(outcome: Outcome) -> int | None:
+    """What its notice named, which may differ from the setting; None where that is unknown."""
+    return told_by(related_rows.last_issued(outcome.case, LetterKind.DECISION, outcome=outcome)).postage
 
 
 def _notified(outcome: Outcome, key: str, **writer: Department | None) -> str:

@@ -20,7 +20,8 @@ from disclosures.deadlines.renewals import renewal_line
 from disclosures.decisions.outcomes import SHOWING
 from disclosures.decisions.services.documents import parts_of
 from disclosures.kinds import ACT_BEGINS
-from disclosures.letters import revisions, waiting
+from disclosures.letters import revisions, values, waiting
+from disclosures.letters.days import ANNOUNCING
 from disclosures.letters.decision_texts import hides_titles
 from disclosures.letters.defaults import earlier_purpose
 from disclosures.letters.facts import Facts, facts_of, senders
@@ -123,6 +124,7 @@ def draft(letter: Letter, person: Mapping[str, str], layout: Layout | None = Non
 
     form_label, title, seal, to_postcode, to_address, to_name, issuer, lead, and `sections` [{key, heading, text,
     columns (of a table), is_numbered, is_required}]. A paper dated under the Act has the letterhead and `receipt` too.
+    Its days, hours and amounts are stored beside them (disclosures.letters.values).
     """
     layout = layout or layout_of(letter).as_mapping()
     shared = _layout_for(letter, SHARED).wording["texts"]
@@ -132,7 +134,7 @@ def draft(letter: Letter, person: Mapping[str, str], layout: Layout | None = Non
     if _is_partly_accepted(letter):
         facts |= {"act": f"一部{facts['act']}", "partly": TO_FILL}
     facts["rebut_by"] = facts["rebut_by"] or papers.usual_reply_day(letter, letter.paper_day)
-    words = _compose(layout, shared, facts, has_appeal=owes_advice(letter))
+    words = _compose(layout, shared, facts | values.marks_for(facts), has_appeal=owes_advice(letter))
     papers.copy_served(letter, words["sections"])
     if letter.follows_ruling:
         words["lead"] = f"{facts['ruled_on']}にした裁決に基づき、{words['lead']}"
@@ -152,7 +154,17 @@ def draft(letter: Letter, person: Mapping[str, str], layout: Layout | None = Non
     if letter.paper_day >= ACT_BEGINS:
         label = "" if "仮" in words["form_label"] else words["form_label"]
         words |= {"receipt": facts["receipt"], "form_label": label}
+    values.store_marked(words, facts, _owed_values(letter), letter.paper_day)
     return words
+
+
+def _owed_values(letter: Letter) -> tuple[str, ...]:
+    """Later steps need these, so they can be entered even where the layout has no blank for them."""
+    if tells_disclosure(letter) and letter.case.regime == Regime.ACT:
+        return ("first_day", "last_day", "postage")
+    if letter.kind in ANNOUNCING:
+        return ("execute_on",)
+    return ("rebut_by",) if letter.kind == LetterKind.DEFENCE else ()
 
 
 def has_address(letter: Letter) -> bool:
@@ -167,6 +179,11 @@ def places_of(letter: Letter) -> dict[str, set[str]]:
     texts[""] = layout.title + layout.wording["to"] + layout.wording["lead"]
     expanded = {key: _PLACE.sub(lambda place: shared.get(place[1], place[0]), text) for key, text in texts.items()}
     return {key: set(_PLACE.findall(text)) for key, text in expanded.items()}
+
+
+def offer_wording(letter: Letter) -> str:
+    """What the shared texts say under 開示の実施, unfilled."""
+    return str(_layout_for(letter, SHARED).wording["texts"].get(waiting.EXECUTION, ""))
 
 
 def counted_from(letter: Letter, words: Words) -> date:

@@ -89,9 +89,11 @@ def _without_pages(document: Document | None, part: str, ground: Ground | None) 
 
 def apply_by(case: DisclosureRequest, day: date) -> str:
     """開示の実施の申出の期限 of a disclosure that is told on `day`; empty where nothing limits it."""
-    if case.kind != RequestKind.DISCLOSURE:
-        return ""
-    return _day(application_deadline(policy_of(case), day))
+    return _day(last_day_to_apply_on(case, day))
+
+
+def last_day_to_apply_on(case: DisclosureRequest, day: date) -> date | None:
+    return application_deadline(policy_of(case), day) if case.kind == RequestKind.DISCLOSURE else None
 
 
 def senders_of(letter: Letter) -> Facts:

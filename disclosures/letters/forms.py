@@ -1,6 +1,7 @@
 """通知書等の入力らん."""
 
 from collections.abc import Sequence
+from copy import deepcopy
 from typing import Any
 
 from django import forms
@@ -9,9 +10,10 @@ from django.utils import timezone
 from common.validators import long_text
 from common.wareki import format_date
 from disclosures.cases.forms.conditional import ConditionalForm
-from disclosures.letters import blanks
+from disclosures.letters import blanks, values
 from disclosures.letters.carrying import has_own_title
 from disclosures.letters.drafting import Words
+from disclosures.letters.named_blanks import EDITABLE
 from disclosures.letters.services import HEAD, words_of
 from disclosures.letters.subjects import Subject
 from disclosures.models import Letter
@@ -21,6 +23,7 @@ from printing.prose.filling import TO_FILL
 from web.forms import CaseForm, LockedForm, area, day_box, text_box
 
 _EXECUTION = "text_execution"
+VALUE = "value_"  # before the name of a stored value, in the name of its field
 
 
 class DraftLetterForm(CaseForm):
@@ -63,6 +66,8 @@ class LetterForm(ConditionalForm):
             self.fields["seal"].choices = [(words["seal"], words["seal"] or "表示しない"), *SEALS]
         required = [f"text_{section['key']}" for section in words["sections"] if section["is_required"]]
         self.needed = frozenset({"number", "title", "seal", *required})
+        self.words = words
+        self.entered: dict[str, str] = {}
         self.keys = [section["key"] for section in words["sections"]]
         for section in words["sections"]:
             columns = section["columns"]
@@ -74,38 +79,98 @@ class LetterForm(ConditionalForm):
                 help_text=f"1行に1件ずつ、「{BAR.join(columns)}」の形式で入力します。" if columns else "",
             )
         self.filled_blanks: list[tuple[blanks.Blank, str]] = []
+        self.blank_names: list[str] | None = None
         self.blanks = self._add_blanks(words) if _EXECUTION in to_fill else []
+        self.value_fields = self._add_values(words)
         if to_fill:
             shown = {*to_fill, *self.blanks, "number", "paper_day", "lock"} - ({_EXECUTION} if self.blanks else set())
+            shown |= {name for name, text_field in self.value_fields.items() if text_field in shown}
             self.SECTIONS = (("宛先、発出者および本文", tuple(name for name in self.fields if name not in shown)),)
 
     def _add_blanks(self, words: Words) -> list[str]:
         """A field for each blank of 開示の実施, unless the whole text is one."""
         section = next(one for one in words["sections"] if f"text_{one['key']}" == _EXECUTION)
-        found = [] if section["text"] == TO_FILL else blanks.blanks_of(section["text"], section["heading"])
+        text = "" if section["text"] == TO_FILL else section["text"]
+        self.blank_names = values.blank_names(words, text)
         added = {
             f"blank_{number}": forms.CharField(label=one.label, required=False, max_length=200, help_text=one.help_text)
-            for number, one in enumerate(found, 1)
+            for number, one in enumerate(blanks.blanks_of(text, section["heading"], self.blank_names), 1)
         }
         self.fields |= added
         self.needed |= set(added)
         return list(added)
 
+    def _add_values(self, words: Words) -> dict[str, str]:
+        """Add a field for each stored value behind the field of its text. Return the names of both."""
+        texts = {section["key"]: section["text"] for section in words["sections"]}
+        added = {}
+        for name, blank in EDITABLE.items():
+            if name not in words.get(values.VALUES, {}) or name in (self.blank_names or ()):
+                continue
+            if texts.get(blank.section) == values.spelled_in(words, name):  # the text is its own field
+                continue
+            self.fields[VALUE + name] = forms.CharField(
+                label=blank.label, required=False, max_length=200, help_text=blanks.HELP[blank.kind]
+            )
+            added[VALUE + name] = f"text_{blank.section}"
+        self.needed |= set(added)
+        order = []
+        for name in (name for name in self.fields if name not in added):
+            order += [name, *(one for one, text_field in added.items() if text_field == name)]
+        self.order_fields(order)
+        return added
+
     def clean(self) -> dict[str, Any]:
-        """Put what was typed for the blanks into their text."""
+        """Put what was typed for the blanks and the values into their texts."""
         given = self.cleaned_data
-        values = [given.get(name, "") for name in self.blanks]
-        if not (any(values) and _EXECUTION in given and "paper_day" in given):
-            return given
-        if given[_EXECUTION].count(TO_FILL) != len(values):
+        if "paper_day" in given:
+            self._fill_blanks(given)
+            self._read_values(given)
+        if self.entered and not self.errors:
+            self._print_values(given)
+        return given
+
+    def _fill_blanks(self, given: dict[str, Any]) -> None:
+        typed = [given.get(name, "") for name in self.blanks]
+        if not (any(typed) and _EXECUTION in given):
+            return
+        text = given[_EXECUTION]
+        if text.count(TO_FILL) != len(typed):
             self.add_error(_EXECUTION, "本文の未記入の箇所を直接編集したときは、上の個別の欄を空欄にしてください。")
-            return given
-        values, errors = blanks.read(given[_EXECUTION], values, given["paper_day"])
+            return
+        spelled, errors = blanks.read(text, typed, given["paper_day"], self.blank_names)
         for place, error in sorted(errors.items()):
             self.add_error(self.blanks[place], error)
-        self.filled_blanks = list(zip(blanks.blanks_of(given[_EXECUTION]), values, strict=True))
-        given[_EXECUTION] = blanks.filled(given[_EXECUTION], values)
-        return given
+        self.filled_blanks = list(zip(blanks.blanks_of(text, keys=self.blank_names), spelled, strict=True))
+        given[_EXECUTION] = blanks.filled(text, spelled, self.blank_names)
+        for blank, printed in self.filled_blanks:
+            if blank.key and blank.kind and printed and not errors:
+                self.entered[blank.key] = blanks.value_of(blank.kind, printed, given["paper_day"], blank.before)
+
+    def _read_values(self, given: dict[str, Any]) -> None:
+        """A field that is empty or as it was served changes nothing."""
+        for field in self.value_fields:
+            name = field.removeprefix(VALUE)
+            if given.get(field, "") in ("", values.spelled_in(self.words, name)):
+                continue
+            try:
+                self.entered[name] = blanks.coming_value_of(EDITABLE[name].kind, given[field], given["paper_day"])
+            except forms.ValidationError as refusal:
+                self.add_error(field, refusal)
+
+    def _print_values(self, given: dict[str, Any]) -> None:
+        """The service does the same. Here a refusal stands at its field, and the desk's rows show the new text."""
+        words = deepcopy(self.words)
+        words["lead"] = given["lead"]
+        for section in words["sections"]:
+            section["text"] = clean(given[f"text_{section['key']}"])
+        values.follow_text(words, given["paper_day"])
+        for name, value in self.entered.items():
+            try:
+                values.enter(words, name, value)
+            except forms.ValidationError as refusal:
+                self.add_error(VALUE + name if VALUE + name in self.fields else None, refusal)
+        given.update({f"text_{section['key']}": section["text"] for section in words["sections"]})
 
     @classmethod
     def of(cls, letter: Letter) -> dict[str, Any]:
@@ -113,6 +178,7 @@ class LetterForm(ConditionalForm):
         words = words_of(letter)
         shown = {name: words[name] for name in (*HEAD, "title", "seal")}
         shown |= {f"text_{section['key']}": section["text"] for section in words["sections"]}
+        shown |= {VALUE + name: values.spelled_in(words, name) for name in words.get(values.VALUES, {})}
         return shown | {
             "number": letter.number, "paper_day": format_date(letter.paper_day), "lock": letter.lock,
         }  # fmt: skip
@@ -124,6 +190,7 @@ class LetterForm(ConditionalForm):
         return {name: given[name] for name in ("number", "paper_day", "lock")} | {
             "head": {name: given[name] for name in HEAD} | optional,
             "texts": {key: clean(given[f"text_{key}"]) for key in self.keys},
+            "entered": self.entered,
         }
 
 

@@ -2,6 +2,7 @@
 
 import re
 from collections.abc import Iterator
+from datetime import date
 
 from common.regime import Regime
 from common.wareki import format_date
@@ -10,16 +11,17 @@ from disclosures.cases.holders import is_outside_the_act
 from disclosures.deadlines.services.deadlines import policy_of
 from disclosures.deadlines.terms import open_day
 from disclosures.kinds import ACT_BEGINS
-from disclosures.letters import offer, sources, waiting
+from disclosures.letters import offer, sources, values, waiting
 from disclosures.letters.carrying import FACTS
 from disclosures.letters.days import ANNOUNCING, EXECUTE_ON, days_in
-from disclosures.letters.drafting import ACT_CITATION, APPEAL, Words, owes_advice, tells_disclosure
+from disclosures.letters.drafting import ACT_CITATION, APPEAL, Words, offer_wording, owes_advice, tells_disclosure
+from disclosures.letters.told import told_in
 from disclosures.models import DisclosureRequest, Letter, LetterKind
 from disclosures.redaction import letters as redaction
 from history.facts import summary
 from organization.municipality import organ_name, signature
 from printing.prose.cleaning import BAR
-from printing.prose.filling import REQUEST, is_unfilled, letters
+from printing.prose.filling import REQUEST, TO_FILL, is_unfilled, letters
 from web.obstacles import Obstacle
 
 # What goes on after the request itself has ended: an appeal, and the office's own letters.
@@ -41,7 +43,7 @@ def unfilled(words: Words) -> list[Obstacle]:
     parts.append(("to_address", "住所", words["to_address"], False))
     for one in words["sections"]:
         text = REQUEST.sub("", one["text"]) if one["key"] in _ASKS_READER else one["text"]
-        items = [name for name in offer.ITEMS if re.search(rf"{name}\s*（記入してください）", text)]
+        items = _open_items(words, text)
         label = one["heading"] + (f"（{'、'.join(items)}）" if items else "")
         parts.append((f"text_{one['key']}", label, text, one["is_required"]))
     return [
@@ -49,6 +51,11 @@ def unfilled(words: Words) -> list[Obstacle]:
         for field, label, text, is_required in parts
         if _has_blank(text) or (is_required and not letters(text))
     ]
+
+
+def _open_items(words: Words, text: str) -> list[str]:
+    named = {offer.ITEM_OF.get(name) for name in values.blank_names(words, text) or ()}
+    return [item for item in offer.ITEMS if item in named or re.search(rf"{item}\s*{TO_FILL}", text)]
 
 
 def gaps_of(letter: Letter, words: Words) -> list[Obstacle]:
@@ -101,11 +108,20 @@ def _wrong_offer(letter: Letter, words: Words) -> Iterator[Obstacle]:
     """No day is offered before the letter's own, or before a third party who objects has had their time."""
     first = waiting.first_day(letter) if tells_disclosure(letter) else None
     offered = "".join(one["text"] for one in words["sections"] if one["key"] == waiting.EXECUTION)
-    if first and any(day < first for day in days_in(waiting.without_unmet_wish(offered), letter.paper_day)):
+    if first and any(day < first for day in _named_days(letter, words, offered)):
         problem = f"第三者が反対しているため、{format_date(first)}以後の日にしてください"
         yield Obstacle.in_field(f"text_{waiting.EXECUTION}", "開示の実施の日", problem)
-    for problem in dict.fromkeys(offer.problems_of(offered, letter.paper_day)):
+    for problem in dict.fromkeys(offer.problems_of(offered, letter.paper_day, words.get(values.VALUES, {}))):
         yield Obstacle.in_field(f"text_{waiting.EXECUTION}", "開示を実施できる日時", problem)
+
+
+def _named_days(letter: Letter, words: Words, text: str) -> list[date]:
+    """Every day in the text counts, but for the layout's own and a wished one that was not granted."""
+    ignored: set[date | None] = set(days_in(offer_wording(letter), letter.paper_day))
+    if letter.outcome and not letter.outcome.is_as_wished:
+        ignored.add(letter.case.wished_on)
+    days = [day for day in days_in(waiting.without_unmet_wish(text), letter.paper_day) if day not in ignored]
+    return [*days, *told_in(words, letter.paper_day).offered_days]
 
 
 def _no_period(letter: Letter, words: Words) -> Iterator[Obstacle]:
@@ -114,6 +130,8 @@ def _no_period(letter: Letter, words: Words) -> Iterator[Obstacle]:
         return
     texts = {one["key"]: one["text"] for one in words["sections"]}
     own, other = _WITH_PERIOD[LetterKind(letter.kind)]
+    if (values.day_in(words, own) or date.min) > letter.paper_day:
+        return
     key = own if own in texts else other  # the office's layout may lack the section
     text: str = texts.get(key) or ("" if key in texts else words["lead"])
     if not (_PERIOD.search(letters(text)) or any(day > letter.paper_day for day in days_in(text, letter.paper_day))):
@@ -128,7 +146,7 @@ def _wrong_execution_day(letter: Letter, words: Words) -> Iterator[Obstacle]:
     first = waiting.execution_day(letter, waiting.waits_since(letter))
     for one in words["sections"]:
         if first and one["key"] == EXECUTE_ON:
-            day = min(days_in(one["text"], letter.paper_day), default=None)
+            day = told_in(words, letter.paper_day).execute_on
             if day is None or day < first or open_day(policy_of(letter.case), day) != day:
                 yield Obstacle.in_field(
                     f"text_{EXECUTE_ON}", one["heading"], f"{format_date(first)}以後の開庁日を記入してください"

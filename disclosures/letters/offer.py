@@ -2,7 +2,7 @@
 
 import re
 import unicodedata
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping
 from datetime import date
 
 from common.wareki import format_date
@@ -10,24 +10,55 @@ from disclosures.letters.days import days_in
 
 # The words by which the default layout names the items.
 ITEMS = ("実施できる方法", "実施できる日", "時間", "場所", "準備に要する日数", "送付に要する費用")
+# The values that an item prints, whatever the layout calls it.
+ITEM_OF = {
+    "first_day": "実施できる日",
+    "last_day": "実施できる日",
+    "opens": "時間",
+    "closes": "時間",
+    "preparation_days": "準備に要する日数",
+    "postage": "送付に要する費用",
+}
+_DAYS_REVERSED = "終了の日を、開始の日以後にしてください"
+_HOURS_REVERSED = "終了の時刻を、開始の時刻より後にしてください"
 _CLOCK = r"(午前|午後)?(\d{1,2})[時:](?:(\d{1,2})分?|(半))?"
 _HOURS = re.compile(f"{_CLOCK}から{_CLOCK}まで")
 
 
-def problems_of(text: str, paper_day: date) -> Iterator[str]:
-    """However the text was written, and whichever day the letter has got since."""
+def problems_of(text: str, paper_day: date, stored: Mapping[str, str | None]) -> Iterator[str]:
+    """Judge the `stored` days and hours. Where they are unknown, a text that plainly cannot be kept is refused."""
+    first, last = stored.get("first_day"), stored.get("last_day")
+    if first and last:
+        if min(first, last) < paper_day.isoformat():
+            yield _too_early(paper_day)
+        if last < first:
+            yield _DAYS_REVERSED
+    else:
+        yield from _written_day_problems(text, paper_day)
+    opens, closes = stored.get("opens"), stored.get("closes")
+    if opens and closes:
+        if closes <= opens:
+            yield _HOURS_REVERSED
+        return
+    for found in _HOURS.findall(unicodedata.normalize("NFKC", text)):
+        if _minutes(found[4] or found[0], *found[5:]) <= _minutes(*found[:4]):
+            yield _HOURS_REVERSED
+
+
+def _written_day_problems(text: str, paper_day: date) -> Iterator[str]:
     for line in unicodedata.normalize("NFKC", text).splitlines():
         if "実施できる日" not in line:  # another line may quote a wished day that has passed
             continue
         if any(day < paper_day for day in days_in(line, paper_day)):
-            yield f"書類の日付（{format_date(paper_day)}）以後の日にしてください"
+            yield _too_early(paper_day)
         for period in line.split("まで")[:-1]:
             starts, ends = (list(days_in(part, paper_day)) for part in period.rpartition("から")[::2])
             if starts and ends and ends[0] < starts[-1]:
-                yield "終了の日を、開始の日以後にしてください"
-    for found in _HOURS.findall(unicodedata.normalize("NFKC", text)):
-        if _minutes(found[4] or found[0], *found[5:]) <= _minutes(*found[:4]):
-            yield "終了の時刻を、開始の時刻より後にしてください"
+                yield _DAYS_REVERSED
+
+
+def _too_early(paper_day: date) -> str:
+    return f"書類の日付（{format_date(paper_day)}）以後の日にしてください"
 
 
 def offered_days(text: str, paper_day: date) -> list[date]:

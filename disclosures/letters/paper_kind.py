@@ -52,6 +52,7 @@ class Letters(PaperKind):
     ways = (Way.LETTER, Way.REGISTERED, Way.RESTRICTED, Way.VISIT, Way.MAIL, Way.OTHER)
     can_be_corrected = is_dated_at_issue = is_resent_as_new = True
     refresh_action = "redraft_letter"
+    print_route = "print_letter"
     subject_models = (
         DisclosureRequest, Outcome, RequestCorrection, ThirdParty, Appeal, AppealParty, AppealEvent, RecipientNotice,
     )  # fmt: skip

@@ -6,6 +6,8 @@ A line with an empty placeholder is left out. That suits a line of its own, but 
 from collections.abc import Collection, Iterable
 
 from disclosures.letters.drafting import FAMILY, SHARED, SHARED_TEXTS
+from disclosures.letters.layout_blanks import unnamed_fault
+from disclosures.letters.named_blanks import OFFER
 from disclosures.letters.places import PLACES
 from printing.catalog import Layout
 from printing.faults import default_places
@@ -31,10 +33,11 @@ _APPEAL_MAYBE = (
 )
 _RECITALS = "appeal_course submissions later_decisions consultation_name report_name decided_again upheld_decision"
 _TRANSFER = ("decided_on", "part rest reason documents transferred_to conferred_on")
+_OFFER = " ".join(OFFER)
 # By layout, what it fills besides those of the request: always, and where the case has it.
 _SCOPES = {
-    "decision-full": ("", f"{_SHOWING} remarks {_ABSENT}"),
-    "decision-partial": ("", f"{_SHOWING} withheld remarks {_ABSENT}"),
+    "decision-full": (_OFFER, f"{_SHOWING} remarks {_ABSENT}"),
+    "decision-partial": (_OFFER, f"{_SHOWING} withheld remarks {_ABSENT}"),
     "decision-refused": ("", f"{_DECISION} documents withheld {_ABSENT}"),
     "decision-absent": ("decided_on", _DECISION),
     "decision-existence_refused": ("decided_on", _DECISION),
@@ -57,7 +60,7 @@ _SCOPES = {
     "ruling-told": (f"{_APPEAL} ruled_on", f"{_APPEAL_MAYBE} {_HEARING}"),
     **dict.fromkeys(("order", "defence", "conclusion"), (_APPEAL, f"{_APPEAL_MAYBE} {_HEARING}")),
     "change-told": (f"{_APPEAL} ruled_on", f"{_APPEAL_MAYBE} {_HEARING}"),
-    "texts": ("", _SHOWING),
+    "texts": (_OFFER, _SHOWING),
 }
 _OWN = ("", "recipient corrected_information corrected remedied_on")
 _TITLE, _TO, _LEAD = ("title",), ("wording", "to"), ("wording", "lead")
@@ -76,6 +79,8 @@ def placeholders(layout: Layout) -> dict[str, str]:
 
 def fault_of(layout: Layout, path: Path, text: str, essentials: Collection[str]) -> str:
     """Why the placeholders of `text` do not suit this part, with those that do; else empty."""
+    if fault := unnamed_fault(path, text):
+        return fault
     used = [name for name in PLACE.findall(text) if name in PLACES or name in SHARED_TEXTS]
     if not used:
         return ""
@@ -89,6 +94,8 @@ def fault_of(layout: Layout, path: Path, text: str, essentials: Collection[str])
         if name not in known:
             names = sure if is_single or path == _LEAD else known
             return f"「{{{name}}}」は、この通知書では値が入らないため使えません。{_way_out(names)}"
+        if name in OFFER and path[-2:] != ("execution", "text") and path[-1] != "execution":
+            return f"「{{{name}}}」は、「開示の実施」の文でのみ使えます。その欄に移してください。"
         if is_single and name not in sure:
             why = "複数行の文が入る" if name in SHARED_TEXTS else "値がない場合がある"
             return f"「{{{name}}}」は、{why}ため、この欄では使えません。{_way_out(sure)}"

@@ -7,15 +7,16 @@ from datetime import date
 from django.db.models import Model
 
 from common.wareki import format_date
-from disclosures.appeals.papers import REBUTTAL
 from disclosures.cases.holders import Holders, Organ
 from disclosures.deadlines.notices import ACTS, TERMS, is_of_earlier_term, left_on
 from disclosures.deadlines.services.deadlines import deadline_of
 from disclosures.deadlines.terms import NoticeTooLate
 from disclosures.execution.recipients import untold
 from disclosures.execution.services.third_parties import is_told
-from disclosures.letters.days import EXECUTE_ON, days_in
+from disclosures.letters import values
+from disclosures.letters.days import days_in
 from disclosures.letters.drafting import COUNTED_FROM, Words
+from disclosures.letters.named_blanks import NAMED
 from disclosures.letters.subjects import ABOUT, PARTY_LETTERS, REPEATED, subjects_of
 from disclosures.letters.waiting import EXECUTION
 from disclosures.models import Letter, LetterKind, LetterStatus
@@ -24,9 +25,9 @@ from dispatches.models import Dispatch
 from dispatches.services.rows import of_draft
 from history.errors import DomainError
 
-# The sections that name the end of a period: one set for a reply, which must begin before it ends, and the others.
-_REPLY_PERIODS = ("correct_by", "answer_by", "order_by", REBUTTAL)
-_PERIODS = (*_REPLY_PERIODS, "application", EXECUTION, EXECUTE_ON)
+# The values that end a period: one set for a reply, which must begin before it ends, and the others.
+_REPLY_PERIODS = ("correct_by", "answer_by", "order_by", "rebut_by")
+_PERIODS = (*_REPLY_PERIODS, "apply_by", "last_day", "execute_on")
 
 
 def replaced_by(letter: Letter) -> Dispatch | None:
@@ -117,16 +118,24 @@ def require_timely(letter: Letter, words: Words, day: date) -> None:
     replaced = replaced_by(letter)
     if (replaced and replaced.counts_from) or (letter.kind == LetterKind.DECISION and COUNTED_FROM in words):
         return
-    for one in (one for one in words["sections"] if one["key"] in _PERIODS):
-        lines = [line for line in one["text"].splitlines() if one["key"] != EXECUTION or "実施できる日" in line]
-        last = max(days_in("\n".join(lines), letter.paper_day), default=date.max)
+    headings = {one["key"]: one["heading"] for one in words["sections"]}
+    for name in _PERIODS:
+        last = values.day_in(words, name) or _last_written_day(words, NAMED[name].section, letter.paper_day)
         # A day before the letter's own is a wish that it quotes.
-        if last <= day if one["key"] in _REPLY_PERIODS else letter.paper_day <= last < day:
+        if last <= day if name in _REPLY_PERIODS else letter.paper_day <= last < day:
+            heading = headings.get(NAMED[name].section, NAMED[name].label)
             where = "請求のページの「期限・送付日を登録」で" if letter.kind in ACTS else ""
             raise DomainError(
-                f"「{one['heading']}」が{format_date(last)}のため、{format_date(day)}には送付できません。"
+                f"「{heading}」が{format_date(last)}のため、{format_date(day)}には送付できません。"
                 f"{where}期限を定め直し、通知書を作り直してください。発出済みのときは、先に書類を取り消します。"
             )
+
+
+def _last_written_day(words: Words, key: str, paper_day: date) -> date:
+    """For an end that is not stored, as in a letter of an earlier release. It can only refuse a sending."""
+    text = "".join(one["text"] for one in words["sections"] if one["key"] == key)
+    lines = [line for line in text.splitlines() if key != EXECUTION or "実施できる日" in line]
+    return max(days_in("\n".join(lines), paper_day), default=date.max)
 
 
 def _counted_day(letter: Letter, day: date | None) -> date | None:

@@ -86,7 +86,7 @@ def test_a_letter_and_a_copy_are_posted_with_a_tracking_number_under_the_key(off
 
 def test_the_postage_of_a_thin_letter_is_not_offered_for_a_thick_one_nor_replaced_by_its_own(office):
     reference(ExecutionPolicy, postage=110)
-    postage = blanks.Blank("送付に要する費用", "", "円")
+    postage = blanks.Blank("", "", "円", "postage")
     for sheets, offered in ((10, "110"), (200, "")):
         letter = letters.drafted(steps.decided(steps.documented(received(), Found("票", sheets))).case)
         assert (defaults.Defaults(letter).of(postage), defaults.new_settings(letter, [(postage, "750")])) == (

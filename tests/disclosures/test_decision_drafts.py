@@ -343,12 +343,8 @@ def test_the_second_of_two_editors_sees_both_texts_and_so_does_who_comes_too_lat
     press(desk.clerk, case, number="1", **BLANKS)
     end_transaction()
     first, second = (one.get(case.get_absolute_url()) for one in (desk.clerk, other))
-    assert (
-        press(
-            desk.clerk, first, **{named(first, "line_3"): "北庁舎", named(first, "line_2"): "10時から15時まで"}
-        ).status_code
-        == 303
-    )
+    typed = {"line_3": "北庁舎", "value_opens": "10", "value_closes": "15"}
+    assert press(desk.clerk, first, **{named(first, name): one for name, one in typed.items()}).status_code == 303
     end_transaction()
     conflict = press(other, second, **{named(second, "line_3"): "南庁舎"})
     assert (conflict.status_code, "北庁舎" in conflict.text, "保存しました。</" in conflict.text) == (409, True, False)

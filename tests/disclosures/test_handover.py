@@ -156,9 +156,9 @@ def test_a_notice_that_leaves_late_still_leaves_time_for_the_post(officer):
     officer.notify()
     ExecutionPolicy.objects.get().store_as(SYSTEM, action="load_demo", first_day=3)
     offer = f"・事務所で実施できる日　{format_date(ON + timedelta(3))}から{format_date(ON + timedelta(30))}まで"
-    letter = edited(drafted(again(notified().case), paper_day=ON), purpose="相談のため")
+    letter = drafted(again(notified().case), paper_day=ON)
     lines = [offer if "実施できる日" in line else line for line in text(letter, "execution").splitlines()]
-    letter = edited(letter, execution="\n".join(lines))
+    letter = edited(edited(letter, execution="\n".join(lines)), purpose="相談のため")
     set_day(letter, ON + timedelta(4))
     assert f"{format_date(ON + timedelta(7))}から" in text(letter, "execution")
 

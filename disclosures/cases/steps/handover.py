@@ -172,11 +172,13 @@ def _facts(progress: Progress, plan: Plan) -> list[tuple[str, str]]:
 def _cost_text(plan: Plan) -> str:
     account = plan.account
     settled = f"{account.credit:,}円を{'受領' if account.refundable else '減免'}済み" if account.credit else ""
+    postage = plan.postage(plan.method)
+    if postage is None:
+        return f"未定（送付に要する費用が未登録です。申出の登録で入力します）　{settled}".strip()
     if plan.cost is None:
         return f"未定（枚数または単価の登録がありません）　{settled}".strip()
     if not plan.cost:
         return "写しの費用は、改めて求めません。" if plan.returned else f"なし　{settled}".strip()
-    postage = plan.postage(plan.method)
     parts = [str(plan.quantity(plan.due_documents)) if plan.cost > postage else ""]
     if plan.is_for_some_sheets:
         parts.append("一部の写し")

@@ -62,7 +62,10 @@ class DocumentsMixin(PreparedCopyMixin):
             self.fields[_COUNTED[name]].initial = number
         self.fields["priced"].initial = cost or 0
         self.fields["postage"].initial = postage
-        self.fields["fee"].initial = (self.plan.account.credit or None) if cost is None else cost + postage
+        if cost is None or postage is None:
+            self.fields["fee"].initial = self.plan.account.credit or None
+        else:
+            self.fields["fee"].initial = cost + postage
         lines = price_lines(Quantity(sheets=2, colour_sheets=1, discs=1), self.plan.schedule)
         prices = [f"{line.medium}1枚{line.price:,}円。" for line in lines if line.price is not None]
         self.fields["fee"].help_text = f"{''.join(prices)}送付に要する費用と、受領済みの額を含む合計です。"
@@ -126,15 +129,18 @@ class DocumentsMixin(PreparedCopyMixin):
         given = self.cleaned_data
         fee: int | None = given["fee"]
         priced: int | None = given["priced"]
+        postage = self.plan.postage(given["method"])
         if priced is None:
             priced = counted.sheets * (self.plan.schedule.sheet_cost if self.plan.schedule else 0)
-            if not is_recounted and self.plan.postage(given["method"]) == (given["postage"] or 0):
+            if not is_recounted and (postage or 0) == (given["postage"] or 0):
                 return fee
         is_as_proposed = (fee or 0) == priced + (given["postage"] or 0) or (fee is None and not priced)
         if cost is None:
             return None if is_as_proposed and priced else fee
-        if is_as_proposed:
-            return cost + self.plan.postage(given["method"])
+        if is_as_proposed and postage is None:  # the sum is asked for, unless it was typed for a posting
+            return fee if given["postage"] is None else None
+        if is_as_proposed and postage is not None:
+            return cost + postage
         return max((fee or 0) + cost - priced, 0) if is_recounted and priced else fee
 
     def chosen_documents(self) -> dict[str, object]:

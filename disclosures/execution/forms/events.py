@@ -37,7 +37,7 @@ class ApplicationForm(CaseForm):
         self.plan = plan
         self.opens_all = plan.cost is None
         self.fields["applied_on"].initial = plan.today
-        if postage := plan.postage(Method.SENDING):
+        if (postage := plan.postage(Method.SENDING)) is not None:
             self.fields["postage"].initial = postage
             self.fields["postage"].help_text = "案内済みの額です。"
 

@@ -44,7 +44,7 @@ def compose_notice(draft: Outcome, person: Mapping[str, str], on: date) -> Lette
     letter.organ = letter.organ if letter.organ in writers else writers[0]
     words = compose(letter, person)
     if stored:
-        carrying.carry_over(words_of(stored), words)
+        carrying.carry_over(words_of(stored), words, letter.paper_day)
     seal_words(letter, words)
     return letter
 
@@ -81,7 +81,7 @@ def _redrafted(appeal: Appeal, kind: LetterKind, actor: Actor) -> Appeal:
     for letter in appeal.case.letters.filter(appeal=appeal, kind=kind, status=LetterStatus.DRAFT).with_dispatch():
         letter.case, letter.appeal = appeal.case, appeal
         words = compose(letter, look_at_requester(appeal.case, purpose=f"{kind.label}の作成", actor=actor))
-        carrying.carry_over(words_of(letter), words)
+        carrying.carry_over(words_of(letter), words, letter.paper_day)
         seal_words(letter, words)
         if letter.stage in SUBMITTED:  # a return stays, with its comment
             approvals.void(Letter.PAPER_KIND, letter, actor=actor, action="edit_letter")

@@ -8,7 +8,6 @@ from django.core.exceptions import ValidationError
 from django.db import transaction
 
 from common.wareki import format_date
-from disclosures.appeals.papers import reply_day
 from disclosures.appeals.services.course import (
     consult_appeal,
     require_consultable,
@@ -31,6 +30,7 @@ from disclosures.letters.services.companions import companions_dated
 from disclosures.letters.services.errors import NothingToTell, refuse_barred
 from disclosures.letters.services.texts import words_of
 from disclosures.letters.subjects import ABOUT
+from disclosures.letters.told import told_by
 from disclosures.models import (
     Appeal,
     AppealParty,
@@ -127,7 +127,7 @@ def take_step(letter: Letter, day: date, on: date, actor: Actor) -> None:
     elif isinstance(row, AppealParty):
         row = notify_party(row, days={name: day}, on=on, actor=actor)
         if letter.kind == LetterKind.DEFENCE:
-            write(row, actor, "notify_party", {"reply_by": reply_day(letter)}, {})
+            write(row, actor, "notify_party", {"reply_by": told_by(letter).rebut_by}, {})
 
 
 def _require_sendable(letter: Letter, before: date | None, now: date | None) -> None:

@@ -10,10 +10,10 @@ from disclosures.appeals import papers
 from disclosures.cases import related_rows
 from disclosures.cases.services.rows import locked, require_day
 from disclosures.deadlines.notices import is_of_earlier_term
-from disclosures.letters import carrying, drafting, offer, sendings, sources, waiting
-from disclosures.letters.days import EXECUTE_ON
+from disclosures.letters import carrying, drafting, offer, sendings, sources, values, waiting
 from disclosures.letters.drafting import Words, counted_from
-from disclosures.letters.facts import apply_by
+from disclosures.letters.facts import last_day_to_apply_on
+from disclosures.letters.named_blanks import NAMED
 from disclosures.letters.services.errors import NoLongerDraft, NothingToTell, refuse_barred
 from disclosures.letters.services.texts import seal_words, words_of
 from disclosures.letters.subjects import ABOUT, Subject, subjects_of
@@ -94,7 +94,7 @@ def redraft_letter(letter: Letter, *, actor: Actor) -> Letter:
     if keeps_periods:
         sources.keep_periods(words, new.paper_day)
         move_day(new, words, old.paper_day)
-    carrying.carry_over(typed, words)
+    carrying.carry_over(typed, words, new.paper_day)
     if replaced is not None and replaced.citation not in words["lead"]:
         words["lead"] = f"{correction_sentence(replaced)}\n{words['lead']}"
     new.number = old.number
@@ -129,7 +129,7 @@ def _correction(old: Letter, subject: Subject, sentence: str, on: date, person: 
     new, words = _new_letter(old.case, subject, on if is_resent else counted_from(old, typed), person)
     if earlier := sendings.replaced_by(old):
         typed["lead"] = typed["lead"].replace(correction_sentence(earlier), "").strip()
-    carrying.carry_over(typed, words)
+    carrying.carry_over(typed, words, new.paper_day)
     if not is_resent:
         sources.keep_periods(words, new.paper_day)
     move_day(new, words, on)
@@ -149,16 +149,18 @@ def edit_letter(
     texts: Mapping[str, str],
     lock: int,
     actor: Actor,
+    entered: Mapping[str, str] | None = None,
 ) -> Letter:
     """通知書等の編集: number, day, HEAD and `seal` by name, and the texts of the sections by their keys.
 
-    `head` may hold a `title` where the layout gave none.
+    `head` may hold a `title` where the layout gave none. `entered` holds days, hours and amounts by the names of their
+    blanks, as `blanks.value_of` gives them.
     The day until which a disclosure is applied for and the name of the issuer's head follow the day on the paper.
     Raises NoLongerDraft, StaleEdit, WrongDay, NoLayout, ValidationError.
     """
     row = locked_draft(letter, actor, "edit_letter")
     row.check_lock(lock)
-    apply_edits(row, number=number, paper_day=paper_day, head=head, texts=texts)
+    apply_edits(row, number=number, paper_day=paper_day, head=head, texts=texts, entered=entered)
     row.full_clean()
     row.save_as(actor, action="edit_letter")
     approvals.void(Letter.PAPER_KIND, row, actor=actor, action="edit_letter")
@@ -166,7 +168,13 @@ def edit_letter(
 
 
 def apply_edits(
-    row: Letter, *, number: str, paper_day: date, head: Mapping[str, str], texts: Mapping[str, str]
+    row: Letter,
+    *,
+    number: str,
+    paper_day: date,
+    head: Mapping[str, str],
+    texts: Mapping[str, str],
+    entered: Mapping[str, str] | None = None,
 ) -> None:
     """What `edit_letter` does to a draft, unsaved. Raises WrongDay, NoLayout, ValidationError."""
     if paper_day < row.case.received_on:
@@ -177,8 +185,12 @@ def apply_edits(
         words["title"] = head["title"]
     for section in words["sections"]:
         section["text"] = texts.get(section["key"], section["text"])
+    if rewritten := values.follow_text(words, paper_day):
+        words[values.EDITED] = sorted(rewritten.union(words.get(values.EDITED, [])))
     if paper_day != row.paper_day:
         move_day(row, words, paper_day)
+    for name, value in (entered or {}).items():
+        values.enter(words, name, value)
     row.number = number
     drafting.layout_of(row)  # a day without a layout could not be printed
     seal_words(row, words)
@@ -210,13 +222,29 @@ def move_day(letter: Letter, words: Words, day: date) -> None:
         words["issuer"] = signs
     if (stored := words.get(carrying.FACTS)) and stored["signature"][1] == signed:
         stored["signature"][1] = signs
-    for section in words["sections"]:
-        is_set = section["key"] == papers.REBUTTAL and words.get(carrying.FACTS, {}).get("rebut_by", ["", ""])[1]
-        if (old := before.get(section["key"])) and not is_set:
-            section["text"] = section["text"].replace(old, after[section["key"]])
+    if words.get(carrying.FACTS, {}).get("rebut_by", ["", ""])[1]:  # a period that was set stays
+        del before["rebut_by"]
+    for name, old in before.items():
+        if old and (new := after[name]):
+            _move_value(words, name, old, new, day)
+
+
+def _move_value(words: Words, name: str, old: date, new: date, paper_day: date) -> None:
+    values.follow_text(words, paper_day)
+    if values.day_in(words, name) == old:
+        values.enter(words, name, new.isoformat())
+    elif not values.is_stored_in(words):
+        for section in (one for one in words["sections"] if one["key"] == NAMED[name].section):
+            section["text"] = section["text"].replace(format_date(old), format_date(new))
 
 
 def open_offer(words: Words, since: date, day: date) -> None:
+    """A period for visits that would have begun by `day` begins on that day."""
+    if values.is_stored_in(words):
+        values.follow_text(words, since)
+        if (first := values.day_in(words, "first_day")) and first < day:
+            values.enter(words, "first_day", day.isoformat())
+        return
     for section in words["sections"]:
         if section["key"] == waiting.EXECUTION:
             section["text"] = offer.opening_on(section["text"], since, day)
@@ -255,12 +283,15 @@ def _returned(case: DisclosureRequest, subject: Subject) -> Letter | None:
     return next((one for one in own if subject.is_told_by(one) and not is_of_earlier_term(case, one)), None)
 
 
-def _counted_days(letter: Letter, words: Words) -> dict[str, str]:
-    """By the key of the section that prints each."""
+def _counted_days(letter: Letter, words: Words) -> dict[str, date | None]:
+    """By the name of the value."""
+    since = counted_from(letter, words)
     first = waiting.execution_day(letter, waiting.waits_since(letter)) if letter.is_to_third_party else None
-    application = apply_by(letter.case, counted_from(letter, words))
-    reply = papers.usual_reply_day(letter, counted_from(letter, words))
-    return {"application": application, EXECUTE_ON: format_date(first) if first else "", papers.REBUTTAL: reply}
+    return {
+        "apply_by": last_day_to_apply_on(letter.case, since),
+        "execute_on": first,
+        "rebut_by": papers.proposed_reply_day(letter, since),
+    }
 
 
 def _standing_draft(case: DisclosureRequest, subject: Subject) -> Letter | None:

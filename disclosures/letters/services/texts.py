@@ -3,7 +3,7 @@
 import json
 
 from common import municipality
-from disclosures.letters import carrying
+from disclosures.letters import carrying, values
 from disclosures.letters.drafting import Words
 from disclosures.letters.gaps import unfilled
 from disclosures.letters.naming import Telling, telling
@@ -36,6 +36,7 @@ def words_of(letter: Letter) -> Words:
 
 
 def seal_words(letter: Letter, words: Words) -> None:
+    values.follow_text(words, letter.paper_day)
     letter.seal(words=json.dumps(words, ensure_ascii=False))
 
 

@@ -13,7 +13,7 @@ from typing import Any
 from django.db.models import QuerySet
 
 from common.wareki import format_date
-from disclosures.letters import drafting, offer, scopes
+from disclosures.letters import drafting, layout_blanks, offer, scopes
 from disclosures.letters.services import SHEET, open_letter
 from disclosures.letters.subjects import ABOUT
 from disclosures.models import Letter, LetterStatus
@@ -133,6 +133,7 @@ def register_letters() -> None:
     editing: dict[str, Any] = {
         "sample": drafting.sample,
         "placeholders": scopes.placeholders,
+        "part_text": layout_blanks.with_names,
         "part_labels": _PART_LABELS,
         "part_fault": partial(scopes.fault_of, essentials=_ESSENTIALS),
     }

@@ -1,0 +1,51 @@
+"""Names for the blanks of 開示の実施 in a layout that has only 「（記入してください）」 there."""
+
+import re
+
+from disclosures.letters.blanks import blanks_of, likely_name
+from disclosures.letters.named_blanks import OFFER
+from disclosures.letters.offer import ITEM_OF
+from printing.parts import Path
+from printing.prose.filling import TO_FILL
+
+_FIXED_POSTAGE = re.compile(r"送付に要する費用[^、。\n]*?(\d[\d,，]*)円")
+
+
+def with_names(path: Path, text: str) -> str:
+    """Return a text of a layout with each blank named whose meaning is beyond doubt."""
+    if not _offers_execution(path, text):
+        return text
+    names = []
+    for line in text.splitlines():
+        for name in map(likely_name, blanks_of(line)):
+            names.append("online_days" if name == "preparation_days" and "{online}" in line else name)
+    named, *rests = text.split(TO_FILL)
+    for name, rest in zip(names, rests, strict=True):
+        is_clear = name and names.count(name) == 1 and f"{{{name}}}" not in text
+        named += f"{{{name}}}{rest}" if is_clear else TO_FILL + rest
+    return named
+
+
+def unnamed_fault(path: Path, text: str) -> str:
+    """Return a sentence where a day, an hour or an amount would be printed and not stored."""
+    if not _offers_execution(path, text):
+        return ""
+    open_lines = [line for line in text.splitlines() if TO_FILL in line and "{online}" not in line]
+    missing = [
+        name for name, item in ITEM_OF.items() if f"{{{name}}}" not in text and any(item in one for one in open_lines)
+    ]
+    if missing:
+        places = "、".join(f"{OFFER[name].label}は「{{{name}}}」" for name in missing)
+        return f"何を記入する欄か分からない「{TO_FILL}」があります。{places}に置き換えてください。"
+    if "{postage}" not in text and (fixed := _FIXED_POSTAGE.search(text)):
+        return (
+            f"文の中の金額は、費用の計算に使われません。「{fixed[1]}」を「{{postage}}」に置き換え、"
+            "金額はマスタ管理の「開示の実施の設定」に登録してください。"
+        )
+    return ""
+
+
+def _offers_execution(path: Path, text: str) -> bool:
+    if path == ("wording", "sections", "execution", "text"):
+        return "{execution}" not in text
+    return path == ("wording", "texts", "execution")

@@ -1,0 +1,66 @@
+"""What a letter has told its reader, for the steps that follow it.
+
+A letter of an earlier release stored no values, so only there they are looked for in its sentences.
+"""
+
+import json
+import re
+from collections.abc import Iterator, Mapping
+from dataclasses import dataclass
+from datetime import date
+from typing import Any
+
+from disclosures.letters import values
+from disclosures.letters.days import ANNOUNCING, days_in
+from disclosures.letters.offer import offered_days
+from disclosures.models import Letter, Outcome
+from printing.prose.filling import letters
+
+_EARLIER_POSTAGE = re.compile(r"送付に要する費用(\d+)円")
+
+
+@dataclass(frozen=True)
+class Told:
+    """None, and no offered days, stand for what is unknown."""
+
+    offered_days: tuple[date, ...] = ()
+    postage: int | None = None
+    execute_on: date | None = None
+    rebut_by: date | None = None
+
+
+def told_by(letter: Letter | None) -> Told:
+    return told_in(json.loads(letter.opened("words")), letter.paper_day) if letter else Told()
+
+
+def told_in(words: Mapping[str, Any], paper_day: date) -> Told:
+    if not values.is_stored_in(words):
+        return _read_from_sentences(words, paper_day)
+    first = values.day_in(words, "first_day")
+    last = values.day_in(words, "last_day")
+    postage = words[values.VALUES].get("postage")
+    return Told(
+        offered_days=(first, last) if first and last else (),
+        postage=None if postage is None else int(postage),
+        execute_on=values.day_in(words, "execute_on"),
+        rebut_by=values.day_in(words, "rebut_by"),
+    )
+
+
+def announced_days(outcome: Outcome, since: date, until: date) -> Iterator[date]:
+    """Yield the days of execution that third parties were told in this period; they may rely on them."""
+    sent = outcome.letters.issued().filter(kind__in=ANNOUNCING, paper_day__range=(since, until))
+    for letter in sent.exclude(third_party__is_removed=True).exclude(appeal__is_removed=True):
+        letter.case = outcome.case
+        yield told_by(letter).execute_on or since
+
+
+def _read_from_sentences(words: Mapping[str, Any], paper_day: date) -> Told:
+    texts = {section["key"]: section["text"] for section in words["sections"]}
+    postage = _EARLIER_POSTAGE.search(letters(texts.get("execution", "")))
+    return Told(
+        offered_days=tuple(offered_days(texts.get("execution", ""), paper_day)),
+        postage=int(postage[1]) if postage else None,
+        execute_on=min(days_in(texts.get("execute_on", ""), paper_day), default=None),
+        rebut_by=max(days_in(texts.get("rebuttal", ""), paper_day), default=None),
+    )

@@ -1,0 +1,271 @@
+"""The days, hours and amounts of a letter: stored with its words, and printed from there.
+
+`words[VALUES]` holds each by its name, or None while it is unknown. `words[LINES]` holds the lines that print them,
+split at their blanks, so that a value can be changed without a search of the text. A letter of an earlier release has
+neither (disclosures.letters.told).
+"""
+
+import re
+from collections.abc import Iterable, Mapping
+from dataclasses import asdict, dataclass
+from datetime import date
+from typing import Any
+
+from django.core.exceptions import ValidationError
+
+from disclosures.letters import blanks
+from disclosures.letters.named_blanks import NAMED, OFFER, Kind
+from printing.prose.cleaning import clean
+from printing.prose.filling import TO_FILL, letters
+
+VALUES = "values"
+LINES = "value_lines"
+EDITED = "edited_values"  # the names whose line was rewritten by hand after they were entered
+_LEAD = "lead"
+_MARK = "\ufdd0"  # a noncharacter, which stands around a name while a draft is composed
+_MARKED = re.compile(f"{_MARK}({'|'.join(NAMED)}){_MARK}")
+_FIGURE = re.compile(r"\d")
+Words = dict[str, Any]
+
+
+@dataclass
+class Line:
+    """A line of the lead or of a section. `fixed` holds the words before, between and after the blanks."""
+
+    part: str
+    fixed: list[str]
+    names: list[str]
+    printed: list[str]
+
+    @property
+    def text(self) -> str:
+        pairs = zip(self.fixed, [*self.printed, ""], strict=True)
+        return "".join(words + printed for words, printed in pairs)
+
+
+def is_stored_in(words: Mapping[str, Any]) -> bool:
+    return VALUES in words
+
+
+def day_in(words: Mapping[str, Any], name: str) -> date | None:
+    value = words.get(VALUES, {}).get(name)
+    return date.fromisoformat(value) if value else None
+
+
+def spelled_in(words: Mapping[str, Any], name: str) -> str:
+    """Return the value as its field shows it, or nothing while it is unknown."""
+    value = words.get(VALUES, {}).get(name)
+    return blanks.spelled(NAMED[name].kind, value) if value else ""
+
+
+def lines_of(words: Mapping[str, Any]) -> list[Line]:
+    return [Line(**line) for line in words.get(LINES, [])]
+
+
+def names_in(words: Mapping[str, Any], text: str) -> list[str]:
+    """Return the names of the values that one line of the letter prints."""
+    return next((line.names for line in lines_of(words) if line.text == text), [])
+
+
+def blank_names(words: Mapping[str, Any], text: str) -> list[str] | None:
+    """Return the name of each open blank in `text`, which is empty for free text. None: an earlier release's letter."""
+    if not is_stored_in(words):
+        return None
+    lines = {line.text: line for line in lines_of(words)}
+    names: list[str] = []
+    for text_line in text.splitlines():
+        line = lines.get(text_line, Line("", [text_line], [], []))
+        for fixed, name, printed in zip(line.fixed, [*line.names, ""], [*line.printed, ""], strict=True):
+            names += [""] * fixed.count(TO_FILL)
+            names += [name] * printed.count(TO_FILL)
+    return names
+
+
+def marks_for(facts: Mapping[str, str]) -> dict[str, str]:
+    """Return what stands for the values while a layout is filled. An empty fact still takes its line out."""
+    return {name: f"{_MARK}{name}{_MARK}" for name in NAMED if name in OFFER or facts[name]}
+
+
+def store_marked(words: Words, facts: Mapping[str, str], owed: Iterable[str], paper_day: date) -> None:
+    """Store the values that a new draft has marks for, and print them. The `owed` ones count even without a mark."""
+    values: dict[str, str | None] = dict.fromkeys(owed)
+    lines = []
+    for part, text in _texts(words).items():
+        text_lines = text.split("\n")
+        for place, text_line in enumerate(text_lines):
+            if _MARKED.search(text_line):
+                line = _marked_line(part, clean(text_line), facts)
+                values |= {name: _understood(name, facts[name], "", paper_day) for name in line.names}
+                text_lines[place] = line.text
+                lines.append(line)
+        _set_text(words, part, "\n".join(text_lines))
+    for holder, key in [(words, "title"), (words, "to_name"), *((one, "heading") for one in words["sections"])]:
+        holder[key] = _MARKED.sub(lambda mark: facts[mark[1]] or TO_FILL, holder[key])
+    words[VALUES] = values
+    _store_lines(words, lines)
+
+
+def enter(words: Words, name: str, value: str) -> None:
+    """Store a value and print it. Raises ValidationError where the text has neither a blank for it nor the value."""
+    lines = lines_of(words)
+    if not any(name in line.names for line in lines) and not _adopt(words, lines, name, value):
+        spelled = blanks.spelled(NAMED[name].kind, value) + blanks.UNITS.get(NAMED[name].kind, "")
+        raise ValidationError(f"本文に「{spelled}」がありません。本文にも同じように記載してください。")
+    for line in lines:
+        before = line.text
+        for place in (place for place, one in enumerate(line.names) if one == name):
+            line.printed[place] = blanks.spelled(NAMED[name].kind, value, line.fixed[place])
+        text_lines = _texts(words)[line.part].splitlines()
+        _set_text(words, line.part, "\n".join(line.text if one == before else one for one in text_lines))
+    words[VALUES][name] = value
+    words[EDITED] = [one for one in words.get(EDITED, []) if one != name]
+    _store_lines(words, lines)
+
+
+def follow_text(words: Words, paper_day: date) -> set[str]:
+    """Keep the values in step with a text that was changed. Return the known ones whose line was rewritten.
+
+    What is typed in the very place of a blank counts as entered there. In a line that was reworded, a value stays
+    only while the text still has it. Every other value becomes unknown.
+    """
+    if not is_stored_in(words):
+        return set()
+    stored = dict(words[VALUES])
+    unclaimed = {part: text.splitlines() for part, text in _texts(words).items()}
+    kept, changed = [], []
+    for line in lines_of(words):
+        if line.text in unclaimed.get(line.part, []):
+            unclaimed[line.part].remove(line.text)
+            kept.append(line)
+        else:
+            changed.append(line)
+    found: dict[str, set[str | None]] = {name: set() for name in stored}
+    for name in (name for line in kept for name in line.names):
+        found[name].add(stored[name])
+    lost: list[str] = []
+    for line in changed:
+        typed = _retyped(line, unclaimed.get(line.part, []), paper_day)
+        lost += [name for name in line.names if name not in typed.names]
+        for name, before, printed in zip(typed.names, typed.fixed, typed.printed, strict=False):
+            found[name].add(_understood(name, printed, before, paper_day))
+        if typed.names:
+            kept.append(typed)
+    for name in lost:
+        if stored[name] and _adopt(words, kept, name, stored[name]):
+            found[name].add(stored[name])
+    words[VALUES] = {name: each.pop() if len(each) == 1 else None for name, each in found.items()}
+    _store_lines(words, kept)
+    return {name for line in changed for name in _rewritten(line, kept, stored, words[VALUES])}
+
+
+def carry_over(old: Words, new: Words, paper_day: date) -> None:
+    """Give a new draft, which has taken over the typed texts of `old`, the values that were entered there."""
+    texts = {part: text.splitlines() for part, text in _texts(new).items()}
+    fresh = lines_of(new)
+    fresh_texts = {line.text for line in fresh}
+    taken = [line for line in lines_of(old) if line.text in texts.get(line.part, []) and line.text not in fresh_texts]
+    names = {name for line in taken for name in line.names}
+    new[VALUES] |= {name: old[VALUES][name] for name in names}
+    still_drafted = [line for line in fresh if line.text in texts[line.part] or not names.intersection(line.names)]
+    _store_lines(new, still_drafted + taken)
+    new[EDITED] = [name for name in old.get(EDITED, []) if name in new[VALUES]]
+    follow_text(new, paper_day)
+    for name in open_names(new):
+        if value := old.get(VALUES, {}).get(name):
+            enter(new, name, value)
+
+
+def open_names(words: Mapping[str, Any]) -> list[str]:
+    """Return the names whose blank is not filled yet."""
+    pairs = (pair for line in lines_of(words) for pair in zip(line.names, line.printed, strict=True))
+    return [name for name, printed in pairs if TO_FILL in printed]
+
+
+def _marked_line(part: str, text: str, facts: Mapping[str, str]) -> Line:
+    pieces = _MARKED.split(text)
+    line = Line(part, pieces[::2], pieces[1::2], [facts[name] or TO_FILL for name in pieces[1::2]])
+    for place, name in enumerate(line.names):
+        if NAMED[name].kind == Kind.HOUR:  # a time brings its own 時, since minutes may follow it
+            line.printed[place] += blanks.HOUR
+            line.fixed[place + 1] = line.fixed[place + 1].removeprefix(blanks.HOUR)
+    return line
+
+
+def _retyped(line: Line, text_lines: list[str], paper_day: date) -> Line:
+    """Take from `text_lines` the one that is `line` with other things in its blanks, and perhaps another ending.
+
+    A blank that holds anything but a value has become words of the line. Without such a line, no blank is left.
+    """
+    *leading, ending = line.fixed
+    start = "".join(f"{re.escape(words)}(.+?)" for words in leading)
+    pattern = re.compile(f"{start}({re.escape(ending[0])}.*)" if ending else f"{start}()")
+    typed = Line(line.part, [""], [], [])
+    match = next(filter(None, map(pattern.fullmatch, text_lines)), None)
+    if match is None:
+        return typed
+    text_lines.remove(match.string)
+    for words, name, printed in zip(leading, line.names, match.groups(), strict=False):
+        typed.fixed[-1] += words
+        if printed.removesuffix(blanks.HOUR) == TO_FILL or _understood(name, printed, words, paper_day):
+            typed.names.append(name)
+            typed.printed.append(printed)
+            typed.fixed.append("")
+        else:
+            typed.fixed[-1] += printed
+    typed.fixed[-1] += match.groups()[-1]
+    return typed
+
+
+def _rewritten(
+    line: Line, now: list[Line], before: Mapping[str, str | None], after: Mapping[str, str | None]
+) -> list[str]:
+    """A line of nothing but its value is that value's own field, so a change there surprises nobody."""
+    known = [name for name in line.names if before[name]]
+    if not letters("".join(line.fixed)):
+        return [name for name in known if not after[name]]
+    has_same_words = any(one.fixed == line.fixed and one.names == line.names for one in now)
+    return [name for name in known if after[name] != before[name] or not has_same_words]
+
+
+def _adopt(words: Words, lines: list[Line], name: str, value: str) -> bool:
+    """Make a blank of the place where the text spells `value`, if its section has just one. It is put into `lines`."""
+    kind = NAMED[name].kind
+    spelled = blanks.spelled(kind, value)
+    part = NAMED[name].section if NAMED[name].section in _texts(words) else _LEAD
+    pattern = re.compile(rf"(?<![\d,月]){re.escape(spelled)}(?={blanks.UNITS.get(kind, '')}(?![\d半]))")
+    places = []
+    for text in _texts(words)[part].splitlines():
+        line = next((one for one in lines if one.part == part and one.text == text), Line(part, [text], [], []))
+        places += [(line, at, match) for at, fixed in enumerate(line.fixed) for match in pattern.finditer(fixed)]
+    if len(places) != 1:
+        return False
+    line, at, match = places[0]
+    if not line.names:
+        lines.append(line)
+    line.fixed[at : at + 1] = [match.string[: match.start()], match.string[match.end() :]]
+    line.names = [*line.names[:at], name, *line.names[at:]]
+    line.printed.insert(at, spelled)
+    return True
+
+
+def _understood(name: str, typed: str, before: str, paper_day: date) -> str | None:
+    try:
+        return blanks.value_of(NAMED[name].kind, typed, paper_day, before) if _FIGURE.search(typed) else None
+    except ValidationError:
+        return None
+
+
+def _texts(words: Mapping[str, Any]) -> dict[str, str]:
+    return {_LEAD: words[_LEAD]} | {section["key"]: section["text"] for section in words["sections"]}
+
+
+def _set_text(words: Words, part: str, text: str) -> None:
+    if part == _LEAD:
+        words[_LEAD] = text
+    for section in words["sections"]:
+        if section["key"] == part:
+            section["text"] = text
+
+
+def _store_lines(words: Words, lines: Iterable[Line]) -> None:
+    words[LINES] = [asdict(line) for line in lines]

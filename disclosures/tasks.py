@@ -7,13 +7,13 @@ from functools import cached_property
 from itertools import dropwhile
 from typing import Any
 
-from django.db.models import BooleanField, Case, Exists, F, OuterRef, Q, QuerySet, When
+from django.db.models import BooleanField, Case, Exists, F, OuterRef, Q, QuerySet, Subquery, When
 from django.urls import reverse, reverse_lazy
 
 from common import fiscal_year
 from common.countdown import Countdown
 from common.wareki import format_date
-from disclosures.appeals.tasks import AppealsUnderWay, StaysToDecide
+from disclosures.appeals.tasks import AppealsUnderWay, StaysToDecide, open_appeals
 from disclosures.cases import related_rows
 from disclosures.cases.narrowing import KEPT_ENOUGH
 from disclosures.cases.open_points import DONE, EXECUTE, WAITS, awaits_execution, with_waits
@@ -227,7 +227,7 @@ class RequestsToFinish(TaskSource):
         ended = DisclosureRequest.objects.exclude(status=RequestStatus.CLOSED)  # or open again, for a further decision
         # Former registers hold withdrawals that nobody closed.
         ended = ended.exclude(status=RequestStatus.WITHDRAWN, received_on__lt=self.day - timedelta(days=365))
-        appealed = Appeal.objects.standing().filter(ruled_on=None).values("case")
+        appealed = open_appeals().values("case")
         # Those are listed as due, but a part that was notified does not wait for the rest.
         is_due = Q(pk__in=DisclosureRequest.objects.filter(deadline_runs()))
         unpaid = Execution.objects.standing().filter(case=OuterRef("pk"), fee__gt=0, paid_on=None)
@@ -243,7 +243,9 @@ class RequestsToFinish(TaskSource):
         return ended.filter(is_listed, ~Q(pk__in=appealed) | is_owed, erased_on=None)
 
     def read(self, rows: QuerySet) -> QuerySet:
-        return super().read(with_waits(rows).select_related("key").annotate(is_running=deadline_runs()))
+        rulings = Appeal.objects.standing().filter(case=OuterRef("pk")).exclude(ruled_on=None).order_by("-ruled_on")
+        rows = rows.annotate(is_running=deadline_runs(), last_ruled_on=Subquery(rulings.values("ruled_on")[:1]))
+        return super().read(with_waits(rows).select_related("key"))
 
     def tasks(self, items: list[Any]) -> list[Task]:
         notified = [case for case in items if case.is_running or case.waits_for in _AFTER_THE_NOTICE]
@@ -254,7 +256,7 @@ class RequestsToFinish(TaskSource):
         return [self._task(case, steps_after_notice(case, may, self.day) if case in notified else []) for case in items]
 
     def _task(self, row: Any, steps: list[Step]) -> Task:
-        since = _last_event(row) if steps else None
+        since = _last_event(row) if steps else row.last_ruled_on
         step = current(steps) or awaited(steps)
         if step and isinstance(step.wait, RequestWait):
             return _as_wait(self.line(row, since=since, detail=step.note), step.wait, self.day)

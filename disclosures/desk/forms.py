@@ -15,10 +15,10 @@ from django.http import QueryDict
 from common.explicit_answers import question, was_asked
 from common.rows import Column, RowsFormField
 from disclosures.cases import related_rows
-from disclosures.cases.forms.conditional import ConditionalForm
 from disclosures.decisions.forms.deciding import ABSENT_FIELDS, ABSENT_SECTION, DecideRequestForm
 from disclosures.decisions.forms.documents import DocumentsForm
 from disclosures.decisions.outcomes import DECIDED_APART, WITHHOLDING, draft_of, outcomes_of, under_revision
+from disclosures.decisions.purposes import named_purposes
 from disclosures.decisions.services.deciding import is_held_by_nobody
 from disclosures.decisions.services.documents import undecided_rows
 from disclosures.desk import senders
@@ -32,6 +32,7 @@ from disclosures.letters.reasons import says_nothing
 from disclosures.letters.services import words_of
 from disclosures.models import DisclosureRequest, Document, Letter, Method, Outcome, OutcomeKind, Withholding
 from printing.prose.filling import TO_FILL
+from web.conditional import ConditionalForm
 from web.obstacles import Obstacle
 
 ROW_PREFIXES = ("text_", "line_", "blank_", "purpose_", VALUE)
@@ -152,7 +153,7 @@ class FoundForm(DocumentsForm):
 
     lock = None  # type: ignore[assignment]
     seen = forms.CharField(widget=forms.HiddenInput)
-    prefix, blank_rows = "found", 1
+    prefix = "found"
 
     def __init__(self, sent: QueryDict, *, case: DisclosureRequest) -> None:
         rows = self.rows_of(case, undecided_rows(case))
@@ -220,6 +221,8 @@ class RowsForm(LetterForm):
         self.line_fields = [list(self._add_fields(place, known, names)) for place in range(len(self.lines))]
         self.asks_settings = known.policy.pk is None and bool(self.blanks)
         self.purposes = defaults.purposes_of(letter) if self.drafted.get(_PURPOSE) == "" else {}
+        is_answered = _PURPOSE in self.drafted and self.drafted[_PURPOSE] == named_purposes(letter)
+        self.purpose_source = "所管課の回答" if is_answered else ""
         about = self.drafted.get("text_subject", "") + self.drafted.get("text_documents", "")
         for department, found in self.purposes.items():
             self.fields[f"purpose_{department.pk}"] = forms.ChoiceField(
@@ -289,7 +292,8 @@ class RowsForm(LetterForm):
         given, found = self.cleaned_data, []
         if _PURPOSE in self.fields:
             names = [*(f"purpose_{one.pk}" for one in self.purposes), _PURPOSE]
-            found.append(self._row("利用目的", given.get(_PURPOSE, ""), "、".join(self._chosen()), names))
+            source = "、".join(self._chosen()) or self.purpose_source
+            found.append(self._row("利用目的", given.get(_PURPOSE, ""), source, names))
         lines = given.get(_EXECUTION, "").splitlines()
         for line, drafted, names in zip(lines, self.lines, self.line_fields, strict=False):
             source = defaults.source_of(self._blanks_in(drafted), self.printed.get(_split(drafted)[1], ""))

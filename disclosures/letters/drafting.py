@@ -18,6 +18,7 @@ from disclosures.cases import related_rows
 from disclosures.cases.holders import Holders, is_outside_the_act
 from disclosures.deadlines.renewals import renewal_line
 from disclosures.decisions.outcomes import SHOWING
+from disclosures.decisions.purposes import named_purposes
 from disclosures.decisions.services.documents import parts_of
 from disclosures.kinds import ACT_BEGINS
 from disclosures.letters import revisions, values, waiting
@@ -129,7 +130,7 @@ def draft(letter: Letter, person: Mapping[str, str], layout: Layout | None = Non
     layout = layout or layout_of(letter).as_mapping()
     shared = _layout_for(letter, SHARED).wording["texts"]
     facts = facts_of(letter, person) | layout["wording"].get("by_kind", {}).get(letter.case.kind, {})
-    facts["purpose"] = earlier_purpose(letter) if tells_disclosure(letter) else ""
+    facts["purpose"] = (earlier_purpose(letter) or named_purposes(letter)) if tells_disclosure(letter) else ""
     facts["documents"] = "" if hides_titles(letter) else facts["documents"]
     if _is_partly_accepted(letter):
         facts |= {"act": f"一部{facts['act']}", "partly": TO_FILL}

@@ -9,7 +9,7 @@ from datetime import date
 from common import municipality
 from common.regime import Body, Regime
 from common.wareki import format_date
-from disclosures.appeals import papers
+from disclosures.appeals import agents, papers
 from disclosures.appeals.decisions import Decision, documents_of, in_force, parts_after, redecision_appealed
 from disclosures.appeals.rules import objectors, parties_of
 from disclosures.appeals.stays import Stay, last_day_to_apply, last_stay, stays_of
@@ -340,7 +340,10 @@ def _appeal(letter: Letter, person: Mapping[str, str], holders: Holders) -> Fact
         return {}
     parties = parties_of(appeal)
     named = {role: "\n".join(_named(one, person) for one in parties if one.role == role) for role in PartyRole}
-    documents = holders.documents_held(letter.outcome, letter.organ) if letter.outcome else []
+    documents = []
+    if letter.outcome:
+        is_overturned = bool(redecision_appealed(appeal))
+        documents = holders.documents_held(letter.outcome, letter.organ, is_overturned=is_overturned)
     if hides_titles(letter):
         documents = []
     asked_for = present_subject(case)
@@ -371,6 +374,8 @@ def _appeal(letter: Letter, person: Mapping[str, str], holders: Holders) -> Fact
         facts |= _stay(letter, appeal, stay)
     if letter.party is not None and letter.party.name:
         facts |= {"name": letter.party.opened("name"), "postcode": "", "address": letter.party.opened("address")}
+    if letter.party is not None and letter.party.agent_name:
+        facts |= agents.addressee(letter.party, person)
     return facts
 
 
@@ -390,7 +395,7 @@ def _named(party: AppealParty, person: Mapping[str, str]) -> str:
     """「氏名（住所）」."""
     row = party.third_party or party
     name, address = (person[key] if party.is_requester else row.opened(key) for key in ("name", "address"))
-    return f"{name}（{address}）" if address else name
+    return agents.with_agent(f"{name}（{address}）" if address else name, party)
 
 
 def _appealed(letter: Letter) -> str:

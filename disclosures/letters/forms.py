@@ -9,7 +9,6 @@ from django.utils import timezone
 
 from common.validators import long_text
 from common.wareki import format_date
-from disclosures.cases.forms.conditional import ConditionalForm
 from disclosures.letters import blanks, values
 from disclosures.letters.carrying import has_own_title
 from disclosures.letters.drafting import Words
@@ -20,6 +19,7 @@ from disclosures.models import Letter
 from printing.letterhead import SEALS
 from printing.prose.cleaning import BAR, clean
 from printing.prose.filling import TO_FILL
+from web.conditional import ConditionalForm
 from web.forms import CaseForm, LockedForm, area, day_box, text_box
 
 _EXECUTION = "text_execution"

@@ -1,15 +1,17 @@
 """Letters as outgoing papers: what `dispatches` asks about their approval and sending."""
 
-from collections.abc import Collection, Iterable, Sequence
+from collections.abc import Collection, Iterable, Mapping, Sequence
 from datetime import date
 from typing import Any
 
 from django.db.models import Case, Exists, OuterRef, Q, QuerySet, Value, When
+from django.forms import Field
 from django.urls import reverse
 
 from common.repeated_reads import read_once
 from disclosures.appeals import bundles
 from disclosures.appeals.proceedings import last_day_of_hearing
+from disclosures.cases import last_letter
 from disclosures.deadlines.notices import is_of_revoked_term
 from disclosures.decisions.services.deciding import first_decidable_day
 from disclosures.letters import cautions, services, sources, typed_texts
@@ -136,6 +138,12 @@ class Letters(PaperKind):
             services.follow_return(row, before, on, actor)
         else:
             services.follow_sending(row, before, dispatch.counts_from, on, actor)
+
+    def sending_questions(self, row: Letter, on: date) -> dict[str, Field]:
+        return last_letter.closing_fields(row, on)
+
+    def take_sending_answers(self, row: Letter, answers: Mapping[str, Any], on: date, actor: Actor) -> str:
+        return last_letter.close_if_finished(row, answers.get("retention_years"), on, actor)
 
     def resends_as_new(self, row: Letter) -> bool:
         return not row.is_resent_as_issued

@@ -78,7 +78,7 @@ PLACES = {
     "remarks": Place("決定の理由（開示する決定に入力したとき）"),
     "absent_part": Place("保有していない部分"),
     "absent_reason": Place("保有していない理由"),
-    "purpose": Place("利用目的（先の決定の通知書に記載したもの）"),
+    "purpose": Place("利用目的（所管課が回答したもの、または先の決定の通知書に記載したもの）"),
     "special": Place("開示の特別の根拠（法第80条など）"),
     "special_reason": Place("特別の根拠により開示する理由"),
     "transferred_to": Place("移送先", "見本市長"),

@@ -1,6 +1,5 @@
 """通知書等のページ: drafted, read, edited, issued, printed; and their panel on the page of the request."""
 
-from datetime import date
 from typing import Any
 
 from django.http import Http404, HttpRequest, HttpResponse
@@ -32,8 +31,7 @@ from disclosures.letters.sheets.letters import ADDRESS, LETTER
 from disclosures.letters.subjects import subjects_of
 from disclosures.models import DisclosureRequest, Letter, LetterKind, LetterStatus, RequestStatus
 from disclosures.requesters.views.guarding import ConfidentialMixin, confidential
-from dispatches.forms import SENT
-from dispatches.models import Mode, approval_mode
+from dispatches.models import Approval, Mode, approval_mode
 from dispatches.steps import SUBMIT
 from dispatches.views.mixins import IssueMixin, SubmitMixin
 from organization import rules
@@ -123,7 +121,7 @@ def _before_issuing(letter: Letter, words: Words, telling: list[Telling]) -> dic
         notes += deadline_of(letter.case).notes
     elif tells_disclosure(letter) and schedule_on(letter.paper_day) is None:
         notes.append("写しの費用の額と納付方法は、マスタ管理の「手数料と費用」に登録すると、下書きに入ります。")
-    if words["issuer"] == organ_name(letter.organ):
+    if words["issuer"] == organ_name(letter.organ) and letter.stage != Approval.APPROVED:
         notes.append("発出者に長の氏名がありません。マスタ管理の「実施機関の長」に登録すると、下書きに入ります。")
     return {
         "gaps": gaps_to_mend(letter, words),
@@ -245,19 +243,13 @@ class IssueLetterView(IssueMixin, LetterFormView):
     service = services.issue_letter
     heading = "通知書等の発出"
     submit_label = "発出"
-    success_message = "発出しました。PDFを印刷して送付してください。"
+    success_message = "発出しました。"
     template_name = "disclosures/issue_letter.html"
 
     @cached_property
     def checked(self) -> tuple[Words, list[Telling]]:
         """The words, and those that may tell a third party who asks; reading them is one look."""
         return services.check_letter(self.object, purpose="発出", actor=self.user, is_step=True)
-
-    def get_success_message(self, result: Any) -> str:
-        return "発出し、送付を登録しました。" if self.request.POST.get("sending") == SENT else self.success_message
-
-    def sending_day(self) -> date:
-        return self.today
 
     def form_options(self) -> dict[str, Any]:
         return {"asks": self.object.is_to_third_party and bool(self.checked[1])}

@@ -22,6 +22,7 @@ class Group:
     fields: list[BoundField]
     hint: str
     after: str
+    is_folded: bool
 
 
 class ConditionalForm(CaseForm):
@@ -53,6 +54,10 @@ class ConditionalForm(CaseForm):
             asks[value] = f"{asks.get(value, '')} {number}".strip()
         widget.asks = asks
 
+    def is_folded(self, key: str) -> bool:
+        """Return whether the group is rare even after its choice, so that only its heading is shown."""
+        return False
+
     @property
     def asked_groups(self) -> list[Group]:
         """Return the groups, as far as the form has their fields."""
@@ -64,8 +69,10 @@ class ConditionalForm(CaseForm):
                 keep_in_view_once_typed(field.field)
             hint = self.GROUP_HINTS.get(key, "")
             after = self.GROUP_AFTER.get(key, "")
+            if after not in in_view:
+                after = ""
             if fields or hint:
-                groups.append(Group(key, number, heading, fields, hint, after if after in in_view else ""))
+                groups.append(Group(key, number, heading, fields, hint, after, self.is_folded(key)))
         return groups
 
     @property

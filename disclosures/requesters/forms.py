@@ -26,7 +26,7 @@ class PersonFields(forms.Form):
         label="本人の生年月日",
         required=False,
         max_length=40,
-        help_text="照会先の課に、氏名とともに表示されます。例：S55.4.1、1980/4/1",
+        help_text="照会先にも表示されます。例：S55.4.1",
         widget=forms.TextInput(attrs={"autocomplete": "off"}),
     )
 

@@ -61,6 +61,6 @@ const attach = (list) => {
   });
 };
 
-const attachAll = () => document.querySelectorAll(".field > select, .field :is(.boxes, .boxes-v)").forEach(attach);
+export const attachAll = () => document.querySelectorAll(".field > select, .field :is(.boxes, .boxes-v)").forEach(attach);
 attachAll();
 document.addEventListener("htmx:afterSettle", attachAll);

@@ -9,7 +9,9 @@
 //   .add-row       the details element around a spare row
 //   .rows-said     in the same place (role=status): what was pasted, what fitted nowhere, and the button to undo it
 
-const BOXES = "input:not([type=hidden], [type=checkbox], [type=radio], [type=file]), select, textarea";
+import { attachAll } from "./choices.js";
+
+const BOXES = "input:not([type=hidden], [type=search], [type=checkbox], [type=radio], [type=file]), select, textarea";
 const MOST_NAMED = 5; // cells that fitted nowhere; of the others their count is enough
 let composing = false;
 let last = null; // the paste that can be undone: {table, start, changes: [[box, before, after]], added: [row], isFresh}
@@ -83,6 +85,7 @@ const grown = (table) => {
   for (const leftover of row.querySelectorAll(".err, .choice-search")) leftover.remove();
   for (const element of [row, ...row.querySelectorAll("*")]) {
     element.classList.remove("is-error");
+    element.removeAttribute("data-searched");
     for (const name of ["id", "for", "aria-describedby", "name", "data-row"]) {
       const value = element.getAttribute(name);
       if (!value) continue;
@@ -94,6 +97,7 @@ const grown = (table) => {
   }
   if (totalOf(table)) totalOf(table).value = number;
   model.after(fold);
+  attachAll();
   return row;
 };
 

@@ -11,6 +11,7 @@ from safeguards.models import SelfCheckAnswer
 from tests.assessments.factories import work
 from tests.e2e.drafts import person
 from tests.e2e.leading import Walk
+from tests.e2e.rows import add_row
 
 pytestmark = [pytest.mark.sweep, pytest.mark.by_keyboard]
 
@@ -34,6 +35,7 @@ def test_the_year_takes_a_department_and_its_head_eight_pages(ward, tmp_path):
     page = ward.window("shuno-tanto")
     clerk = Walk(page)
     clerk.start("事務取扱担当者の指定")
+    add_row(page, "職員")
     for at, name in enumerate(("見本Ａ", "見本Ｂ")):
         row = page.get_by_role("group", name=f"{at + 1}行目")
         row.get_by_label("職員番号").fill(f"010{at}")

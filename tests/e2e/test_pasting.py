@@ -1,11 +1,13 @@
 """Excelからの貼付け: copied cells fill the rows as in a spreadsheet; it can be undone, and nothing is saved yet."""
 
+from django.urls import reverse
 from playwright.sync_api import expect
 
 from records.models import EditBuffer
 from records.sheets.kinds import PROVISION
 from tests.e2e.drafts import sheet_draft
 from tests.e2e.filing import unfolded
+from tests.e2e.rows import add_row
 
 # As Excel copies them: a cell with a line break in quotes, a line end behind the last row. 「丙」 is no choice,
 # 「経　由」 is one in spite of the unseen mark before it.
@@ -39,7 +41,7 @@ def test_copied_cells_fill_the_rows_are_previewed_and_can_be_taken_back(ward):
     page = ward.window("shuno-tanto")
     page.goto(f"/records/provision/{record.pk}/edit/")
     table = page.locator("[data-rows]", has=page.locator('[name="onward_partners.role"]'))
-    rows, said = table.locator("[data-row]"), table.get_by_role("status")
+    rows, said = table.locator("[data-row]:visible"), table.get_by_role("status")
 
     def typed():
         return rows.evaluate_all("rows => rows.map(row => [...row.querySelectorAll('.in')].map(box => box.value))")
@@ -52,17 +54,17 @@ def test_copied_cells_fill_the_rows_are_previewed_and_can_be_taken_back(ward):
         expect(said).to_contain_text(words)
     expect(page.locator("[data-saved]")).to_contain_text("に一時保存")
     ward.settle()
-    assert EditBuffer.objects.get().data["onward_partners.name"] == [row[1] for row in PASTED]
+    assert EditBuffer.objects.get().data["onward_partners.name"][:4] == [row[1] for row in PASTED]
     record.refresh_from_db()
     assert record.onward_partners == []
 
     said.get_by_role("button", name="元に戻す").click()
-    assert typed() == [EMPTY, EMPTY]
+    assert typed() == [EMPTY]
     table.get_by_label("名称").first.focus()
     paste(page, "一社\r\n二社\r\n")
     assert typed() == [["", "一社", ""], ["", "二社", ""]]
     page.keyboard.press("Control+Z")
-    assert typed() == [EMPTY, EMPTY]
+    assert typed() == [EMPTY]
 
     paste(page, "一社\r\n二社\r\n")
     expect(said).to_contain_text("2行を貼り付けました")
@@ -80,3 +82,14 @@ def test_a_text_takes_a_copied_cell_once_without_quotes(ward):
     page.locator('[name="purpose"]').focus()
     paste(page, '"見守りの\nため"\r\n')
     expect(page.locator('[name="purpose"]')).to_have_value("見守りの\nため")
+
+
+def test_an_incidents_counts_take_more_rows_than_the_page_came_with(ward):
+    page = ward.window("shuno-tanto")
+    page.goto(reverse("report_incident"))
+    unfolded(page.locator("[name=count_1_kind]")).focus()
+    paste(page, "".join(f"ほかの単位\t通知書\t{number}\t通\r\n" for number in range(1, 9)))
+    expect(page.locator(".count-row:visible")).to_have_count(8)
+    expect(page.locator("[name=count_8_value]")).to_have_value("8")
+    add_row(page, "内訳・単位")
+    expect(page.locator("[name=count_9_kind]")).to_be_focused()

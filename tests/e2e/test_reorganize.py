@@ -6,6 +6,7 @@ from playwright.sync_api import expect
 from organization.models import Department
 from tests.e2e.access import axe_findings
 from tests.e2e.filing import field
+from tests.e2e.rows import add_row
 
 pytestmark = pytest.mark.sweep
 
@@ -46,6 +47,7 @@ def test_a_department_is_renamed_and_its_clerk_goes_on(ward, admin):
 def test_a_split_is_refused_until_everything_has_its_successor(admin):
     admin.goto("/departments/reorganize/")
     admin.get_by_label(f"区民部 {OLD}").check()
+    add_row(admin, "分割先の組織")
     for place, name in enumerate(["収納第一課", "収納第二課"]):
         admin.get_by_label("名称").nth(place).fill(name)
     field(admin, "改正の日").fill("R5.4.1")

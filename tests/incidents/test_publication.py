@@ -308,8 +308,10 @@ def test_a_name_of_staff_is_neither_decided_on_nor_published_nor_written_in_late
 
 def test_what_looks_like_a_name_in_a_later_edit_of_a_case_to_be_published_is_asked_about(incident):
     incident = decided(incident)
-    with pytest.raises(services.LooksLikeName, match="鈴木氏"):
-        edited(incident, "2名分", cause="鈴木氏の指示による")
+    office, url = signed_in(Role.OFFICE), reverse("edit_incident", args=[incident.pk])
+    assert 'name="names_checked"' not in office.get(url).text
+    refused = office.post(url, boxes(office, url) | {"cause": "鈴木氏の指示による"})
+    assert ("（鈴木氏）" in refused.text, 'name="names_checked"' in refused.text) == (True, True)
     assert edited(incident, "2名分", cause="鈴木氏の指示による", names_checked=True).cause == "鈴木氏の指示による"
 
 

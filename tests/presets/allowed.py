@@ -120,6 +120,7 @@ PRESETS = {
     "it shows what somebody has entered before": {
         "answer_activity": "item_kinds",
         "answer_personal_file": "has_sensitive",
+        "answer_referral": "document-#-has_withheld document-#-part-#-ground document-#-purpose",
         "answer_self_check": "reply_#",
         "arrange_agenda": "place-#",
         "assign_turn": "year",
@@ -154,7 +155,6 @@ PRESETS = {
         "execute_disclosure": "documents method",
         "hand_over": "user",
         "import_columns": "column_#",
-        "number_consultation": "ground",
         "open_survey": "year",
         "plan_rotation": "first_year",
         "publish_file_entry": "register",

@@ -41,7 +41,7 @@ class RequestForm(ConditionalForm):
 
     GROUPS: tuple[tuple[str, str, tuple[str, ...]], ...] = (("post", "", ()),)
     GROUP_HINTS = {"post": "郵送の請求には、本人確認書類のほかに、住民票の写し等も必要です。"}
-    GROUP_AFTER = {"post": "proofs", "principal": "phone"}
+    GROUP_AFTER = {"post": "proofs"}
 
     received_on = day_box("請求のあった日")
     intake = forms.ChoiceField(label="受付の方法", choices=[("", _CHOOSE), *Intake.choices], widget=AskingSelect)
@@ -95,7 +95,7 @@ class RequestForm(ConditionalForm):
         expiring = [key for key, kind in self._papers.items() if kind.fresh_days is not None]
         columns = [
             Column("kind", "書類", needed=True, choices=names, asking=expiring),
-            Column("seen_on", "確認した日", is_date=True, rare_case="請求の日以外に確認した"),
+            Column("seen_on", "確認した日", is_date=True, rare_case="別の日に確認"),
             Column("made_on", "書類の作成日", is_date=True, is_follow_up=True),
         ]
         self.fields["proofs"] = RowsFormField(
@@ -136,11 +136,13 @@ class ReceiveRequestForm(PersonFields, RequestForm):
     """請求の受付."""
 
     GROUPS = (
-        *RequestForm.GROUPS,
         ("principal", "本人（代理人による請求）", ("principal_name", "principal_address")),
         ("disclosed", "請求の対象となる開示", ("disclosed_on", "disclosure", "information")),
-        ("wishes", "開示の実施の希望", ("wished_method", "wished_on")),
+        ("wishes", "", ("wished_method", "wished_on")),
+        *RequestForm.GROUPS,
     )
+    GROUP_AFTER = {"principal": "is_resident"}
+    is_intake = True  # it has the page's whole width
     SECTIONS = RequestForm.SECTIONS[-1:]
     needed = frozenset({"principal_name", "disclosed_on"})
 
@@ -152,8 +154,8 @@ class ReceiveRequestForm(PersonFields, RequestForm):
     )
     token = token_field()
     field_order = (
-        "received_on", "intake", "kind", "requester_kind", "name", "kana", "address", "postcode", "phone",
-        "birth_date", "is_resident", "subject", "department", "proofs",
+        "received_on", "intake", "kind", "requester_kind", "name", "kana", "birth_date", "phone",
+        "postcode", "address", "is_resident", "subject", "department", "proofs",
     )  # fmt: skip
 
     def __init__(self, *args: Any, same_as: DisclosureRequest | None = None, **kwargs: Any) -> None:

@@ -172,15 +172,21 @@ class DecideRequestForm(ScopeForm, ConditionalForm):
             for name in (*ABSENT_FIELDS, "names_titles"):
                 del self.fields[name]
 
-    @property
-    def sections(self) -> list[Section]:
+    def _shows_absent_part(self) -> bool:
         """The part that is not held is in view once it is typed, or when only some departments hold anything."""
         answers = {referral.is_held for referral in related_rows.standing(self.case, "referrals")}
+        fields = [self[name] for name in ABSENT_FIELDS if name in self.fields]
+        return any(field.value() or field.errors for field in fields) or answers >= {True, False}
+
+    def is_folded(self, key: str) -> bool:
+        return key == "absent" and not self._shows_absent_part()
+
+    @property
+    def sections(self) -> list[Section]:
         sections = super().sections
         for place, section in enumerate(sections):
             if section.fields[0].name in ABSENT_FIELDS:
-                is_used = any(field.value() or field.errors for field in section.fields)
-                sections[place] = replace(section, is_open=is_used or answers >= {True, False})
+                sections[place] = replace(section, is_open=self._shows_absent_part())
         return sections
 
     def _start_from(self, earlier: Outcome) -> None:

@@ -4,6 +4,7 @@ from collections.abc import Collection
 from typing import Any
 
 from django import forms
+from django.forms.boundfield import BoundField
 from django.utils import timezone
 
 from common.explicit_answers import ask, was_asked
@@ -151,6 +152,13 @@ class EditIncidentForm(SummaryForm, ItemsForm, IncidentForm):
         if not for_office:
             for name in _FOR_OFFICE:
                 del self.fields[name]
+
+    @property
+    def first_fields(self) -> list[BoundField]:
+        """The confirmation about names is shown only once a word has been flagged."""
+        return [
+            field for field in super().first_fields if field.name != "names_checked" or field.errors or field.value()
+        ]
 
     @classmethod
     def of(cls, incident: Incident) -> dict[str, Any]:

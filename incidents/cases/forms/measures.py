@@ -92,7 +92,11 @@ class ReportMeasureForm(CaseForm):
 class CloseIncidentForm(CaseForm):
     """事故の終了: asks for measures where there are none, and for a day where one has none."""
 
-    optional_notes = {"measures": "", "due_on": "再発防止策がある場合は必須", "reason": "再発防止策がない場合は必須"}
+    optional_notes = {
+        "measures": "定めない場合は、その理由が必須",
+        "due_on": "再発防止策がある場合は必須",
+        "reason": "再発防止策がない場合は必須",
+    }
 
     measures = text_box("再発防止策", required=False, help_text="1行に1つ。事故を報告した課の要対応に表示します。")
     due_on = day_box("再発防止策の期限", required=False, help_text="期限のない再発防止策と代替措置の期限になります。")

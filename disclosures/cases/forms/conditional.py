@@ -1,5 +1,0 @@
-"""Moved to web.conditional."""
-
-from web.conditional import ConditionalForm
-
-__all__ = ["ConditionalForm"]

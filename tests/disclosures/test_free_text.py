@@ -164,6 +164,9 @@ LISTED = after(
 
 FIRST = object()  # of a list of choices
 ALL_HELD = {"absent_part": "", "absent_reason": ""}
+HELD = {"is_held": "yes", "absent_reason": ""}
+HELD |= {f"document-{number}-has_withheld": "yes" for number in range(1, 5)}
+HELD |= {f"document-{number}-purpose": "other" for number in range(1, 5)}
 BLANKS = {f"blank_{place}": text for place, text in enumerate([TODAY, LATER, "9", "17", "3", "110"], 1)}
 
 
@@ -199,7 +202,8 @@ WALKS = [
     (at.answered, "decide_request case", {"kind": OutcomeKind.PARTIAL, "part": "", "transferred_to": ""}),
     (ASKED, "take_back_request_correction case row", {"is_false_entry": "on"}),
     (EXTENDED, "take_back_extension case", {"is_false_entry": "on"}),
-    (at.referred, "answer_referral referral", {"is_held": "yes"}, "clerk"),
+    (at.referred, "answer_referral referral", HELD, "clerk"),
+    (at.referred, "answer_referral referral", {"draft": "1"}, "clerk"),
     (at.referred, "view_referral referral", {"is_held": "yes"}, "clerk"),
     (at.referred, "remove_referral referral"),
     (at.answered, "return_referral referral", {"due_on": LATER}),

@@ -12,6 +12,7 @@ from disclosures.appeals.services import course, hearing, reversals
 from disclosures.appeals.services.parties import edit_party_agent, notify_party
 from disclosures.cases.holders import Holders
 from disclosures.cases.services.closing import close_request
+from disclosures.decisions.services.deciding import Particulars
 from disclosures.decisions.services.documents import Found, Held
 from disclosures.decisions.services.referring import answer_referral
 from disclosures.letters.services import words_of as letter_words
@@ -120,6 +121,15 @@ def test_what_nobody_holds_has_no_documents_and_no_handing_over_and_closes_with_
     assert (again(case).closed_on, again(case).retention_years) == (TODAY, 3)
 
 
+def test_the_sending_of_a_refusal_closes_the_request(w):
+    outcome = decided(received(), OutcomeKind.ABSENT, reason="作成していないため。")
+    edited(drafted(outcome.case, paper_day=TODAY))
+    press(w, desk(w, outcome.case), "発出して印刷")
+    page = press(w, desk(w, outcome.case), "送付した", means="letter", retention_years="3")
+    assert "請求を終了しました" in page.response.text
+    assert again(outcome.case).closed_on == TODAY
+
+
 def test_a_disclosure_is_not_closed_with_its_notice(w):
     outcome = decided(documented(received(), Found("相談票", 2)))
     page = Visitor(w.clerk).open(reverse("notify_outcome", args=[outcome.case_id, outcome.pk]))
@@ -152,8 +162,8 @@ def test_a_mother_views_her_record_and_takes_copies_at_one_visit(w):
     assessment = Held("職員の所見", "相談業務に支障を及ぼすため。", ground("78-1-7", article="法第78条第1項第7号"))
     record = Found("相談記録", 14, [name_withheld("近隣住民の氏名と発言"), assessment])
     case = documented(received(values={"wished_method": "reading"}), record)
-    notified(case, kind=OutcomeKind.PARTIAL, is_as_wished=True)
-    letter = drafted(again(case))
+    notified(case, kind=OutcomeKind.PARTIAL, particulars=Particulars(is_as_wished=True))
+    letter = drafted(again(case), paper_day=ON)
     first, second = text(letter, "withheld").splitlines()
     assert ("近隣住民" in first, "第2号" in first, "職員の所見" in second, "第7号" in second) == (True,) * 4
     assert "審査請求" in text(letter, "appeal")
@@ -197,7 +207,7 @@ def test_a_document_that_is_found_after_a_quashed_absence_is_decided_and_handed_
     case, appeal = quashed(w)
     counted = [cell.count for cell in breakdowns(case.fiscal_year)[0].total.cells[:-4]]
     (task,), _ = home(w, case, RULED_ON)
-    assert (task.verb, task.target) == ("裁決に基づく決定をして通知する", RULED_ON + timedelta(days=30))
+    assert (task.verb, task.since) == ("裁決に基づく決定をして通知する", RULED_ON)
 
     assert press(w, desk(w, case), "照会", first=str(w.department.pk)).status == 200
     referral = case.referrals.get()

@@ -81,17 +81,17 @@ def send(case, on=ON):
     return issued(letter)
 
 
-def test_before_the_decision_each_step_names_what_it_waits_for():
+def test_before_the_decision_the_steps_lead_in_turn_and_the_later_ones_say_nothing():
     assert next_step(received(values={"intake": Intake.POST})) == "本人確認"
     case = received()
     assert next_step(case) == "所管課への照会"
     row = ask_request_correction(case, text="年度", asked_on=ON, due_on=ON + 14 * DAY, **BY)
-    assert (next_step(case), note(case, "決定")) == ("補正の求め", "補正が完了していません。")
+    assert (next_step(case), note(case, "決定")) == ("補正の求め", "")
     assert send(case, ON + DAY).paper_day == ON
     assert next_step(case) == "補正"
     settle_request_correction(row, corrected_on=ON, **BY)
     (referral,) = asked(case)
-    assert (next_step(case), note(case, "決定")) == (None, "健康推進課の回答を待っています。")
+    assert (next_step(case), note(case, "決定")) == (None, "")
     extend_request(case, extended_on=ON, extension_reason="大量のため", lock=again(case).lock, **BY)
     assert (next_step(case), send(case).kind) == ("期限の延長の通知", LetterKind.EXTENSION)
     answered(referral)
@@ -131,7 +131,7 @@ def test_two_holders_each_notify_and_an_objection_holds_the_execution_back():
     assert "令和6年6月28日（金）から" in note(case, "開示の実施")
     assert next_step(case, ON + 15 * DAY) == "開示の実施"
     executed(outcome, on=ON + 15 * DAY)
-    assert (next_step(case, LATER), note(case, "終了", LATER)) == ("費用の受領", "未受領の費用があります。")
+    assert (next_step(case, LATER), note(case, "終了", LATER)) == ("費用の受領", "")
 
 
 def test_the_dashboard_names_the_holder_whose_letter_is_next():

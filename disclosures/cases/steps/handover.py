@@ -9,7 +9,8 @@ from disclosures.appeals.stays import is_contested
 from disclosures.cases.steps.codes import StepCode
 from disclosures.cases.steps.progress import Progress, day_text
 from disclosures.cases.steps.waits import RequestWait
-from disclosures.decisions.outcomes import SHOWING, words_of
+from disclosures.decisions.outcomes import SHOWING, draft_of, words_of
+from disclosures.decisions.services.deciding import is_held_by_nobody
 from disclosures.execution.accounts import Account, accounts_of
 from disclosures.execution.plans import REVIEW_AFTER, Plan, Stage
 from disclosures.execution.services.executing import CONTESTED, earliest, why_not_executable
@@ -44,8 +45,16 @@ def execution(progress: Progress) -> Iterator[Step]:
     yield from (_finished(_TITLE, row) for row in _delivered(progress) if not _rulings_before(progress, row))
     if plans := [plan for plan in progress.plans if not plan.follows_ruling]:
         yield from (_step(progress, _TITLE, plan) for plan in plans)
-    elif (progress.is_open and not shown) or (not progress.is_closed and not all(map(first_told_on, shown))):
-        yield Step(_TITLE, code=StepCode.EXECUTE, note="開示の決定を通知した後に実施します。")
+    elif (not shown and _may_disclose(progress)) or (not progress.is_closed and not all(map(first_told_on, shown))):
+        yield Step(_TITLE, code=StepCode.EXECUTE)
+
+
+def _may_disclose(progress: Progress) -> bool:
+    """Return whether the decision that is to come may show something."""
+    if not progress.is_open:
+        return False
+    draft = draft_of(progress.case)
+    return draft.kind in SHOWING if draft else not is_held_by_nobody(progress.case)
 
 
 def execution_after_ruling(progress: Progress) -> Iterator[Step]:
@@ -145,6 +154,9 @@ def _events(progress: Progress, plan: Plan) -> list[Link]:
             return [*applied, *came, *paid]
         case Stage.RETURNED:
             return [*applied, *came]
+    if plan.method == Method.READING:
+        copied = progress.links("閲覧して、写しも交付する", "execute_disclosure", key)
+        came += _with_query(copied, f"method={Method.BOTH}")
     return [*came, *applied, *([] if progress.compares and plan.unpaid == 0 else paid)]
 
 

@@ -94,7 +94,9 @@ class PapersToSend(Dispatches):
         elif row.is_returned:
             state, button, url = ("returned", "返戻"), "再送", row.get_absolute_url()
         elif row.status == Status.ISSUED:
-            state, button, url = ("waiting", "未送付"), "送付を登録", desk or reverse("record_sending", args=[row.pk])
+            state = ("waiting", "未送付")
+            button = "送付を登録"
+            url = desk or reverse("record_sending", args=[row.pk])
         else:
             state, button, url = ("waiting", "事後決裁"), "決裁を記録", reverse("record_approval", args=[row.pk])
         key = self.key_of(row) if row.is_returned else paper_key(row.pk)

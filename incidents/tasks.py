@@ -194,7 +194,7 @@ class OwnIncidents(Incidents):
         task = replace(super().task(row), concerns_head=row.may_be_reportable)
         if row.status == IncidentStatus.REPORTED and row.cause and looks_plain(row, _duties(self, [row])[row]):
             return replace(task, is_awaited=True)
-        if not row.has_events:
+        if not row.has_events and row.may_be_reportable:
             return replace(task, step_url=reverse("edit_timeline", args=[row.pk]))
         if not row.has_measures:
             return replace(task, verb="再発防止策を入力する", step_url=reverse("edit_measures", args=[row.pk]))

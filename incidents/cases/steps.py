@@ -156,7 +156,11 @@ class Progress:
     def _acceptance(self) -> Step:
         incident = self.incident
         known, filed = incident.first_known_on.told(), incident.filed_on
-        told = [f"{known}発覚" if known else "", f"{month_day(filed)}報告" if filed else ""]
+        told = [f"{known}発覚" if known else ""]
+        if filed:
+            began = incident.first_known_on.start
+            is_same_year = began is not None and began.year == filed.year
+            told.append(f"{month_day(filed) if is_same_year else format_date(filed)}報告")
         note = "、".join(filter(None, told))
         if incident.status != IncidentStatus.REPORTED:
             return Step("受付", done=True, note=note)
@@ -177,6 +181,7 @@ class Progress:
             return
         yield Step(
             "経緯の入力",
+            optional=self.duties.is_free,
             done=self.incident.events.in_use().exists(),
             note="発生から現在までの経過と対応を、時系列で入力します。",
             button=self._button("経緯を入力", "edit_timeline"),

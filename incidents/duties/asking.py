@@ -239,6 +239,13 @@ class LawPart:
         return str(self.law.label) if self.is_binding else "法の適用範囲"
 
     @property
+    def is_denied(self) -> bool:
+        """Whether the facts deny every head, and no answer differs from them."""
+        replies = {question.suggestion.reply for question in self.questions}
+        replies |= {question.reply for question in self.questions if question.answer}
+        return replies == {DutyReply.NO}
+
+    @property
     def found(self) -> list[Head]:
         """The heads that were found to apply."""
         return [question.head for question in self.questions if question.reply == DutyReply.YES]

@@ -5,6 +5,8 @@ import django.db.models.deletion
 import simple_history.models
 from django.db import migrations, models
 
+from common.migrating import Relabel
+
 
 class Migration(migrations.Migration):
 
@@ -13,6 +15,14 @@ class Migration(migrations.Migration):
     ]
 
     operations = [
+        Relabel([
+            migrations.AlterField(
+                model_name=name,
+                name='closed_under',
+                field=models.CharField(blank=True, editable=False, max_length=40, verbose_name='報告義務の有無を確認した法律'),
+            )
+            for name in ('historicalincident', 'incident')
+        ]),
         migrations.AddField(
             model_name='dutyanswer',
             name='judged_additions',

@@ -205,7 +205,7 @@ class Incident(CountedSaves, DepartmentScoped, TrackedModel, HasPage):
     # When that was decided or taken back: on a day before it, it is read from the trail.
     exemption_decided_on = models.DateField("通知の例外を判断した日", null=True, blank=True)
     # The codes of the laws that were asked, with commas; empty unless it was closed here (incidents.duties.scope).
-    closed_under = models.CharField("終了時に適用した法律", max_length=40, blank=True, editable=False)
+    closed_under = models.CharField("報告義務の有無を確認した法律", max_length=40, blank=True, editable=False)
     # Null also where an earlier release closed or cancelled it, which asked for no last report.
     ended_on = models.DateField("終了・取消しの日", null=True, blank=True, editable=False)
     # The office's decision, with the ground that the facts gave then (incidents.duties.severity); null: none.

@@ -8,7 +8,7 @@ from django.utils import timezone
 
 from history.writing import SYSTEM
 from incidents.cases.services.measures import edit_measures
-from incidents.cases.services.reporting import accept_incident
+from incidents.cases.services.reporting import accept_incident, reopen_incident
 from incidents.duties.standing import duties_of
 from incidents.models import Incident, PublicationPolicy
 from incidents.plain.services import NotPlain, OtherPolicy, settle_incident
@@ -157,3 +157,12 @@ def test_without_a_policy_it_closes_unpublished_and_a_new_policy_is_noticed():
             settled(incident)
     incident = settled(incident)
     assert (incident.status, incident.publication, incident.public_summary) == ("closed", "", SENTENCE)
+
+
+def test_a_reopened_one_asks_the_department_for_no_timeline_and_lists_no_head_of_my_number():
+    incident = reopen_incident(settled(plain()), reason="2人目が判明したため", actor=SYSTEM)
+    clerk = DeskUser(person(Role.CLERK, incident.department))
+    assert "事故の経緯を入力する" not in clerk.client.get(reverse("home")).text
+    duties = clerk.client.get(incident.get_absolute_url(), {"tab": "duties"}).text
+    assert "特定個人情報：含まない" in duties
+    assert "特定個人情報の規則" not in duties

@@ -42,6 +42,12 @@ class Line:
         pairs = zip(self.fixed, [*self.printed, ""], strict=True)
         return "".join(words + printed for words, printed in pairs)
 
+    @property
+    def clauses(self) -> dict[str, tuple[str, str]]:
+        """Return the words before and after each blank, as far as the next comma."""
+        around = zip(self.names, self.fixed, self.fixed[1:], strict=False)
+        return {name: (before.rpartition("、")[2], after.partition("、")[0]) for name, before, after in around}
+
 
 def is_stored_in(words: Mapping[str, Any]) -> bool:
     return VALUES in words
@@ -223,8 +229,8 @@ def _rewritten(
     known = [name for name in line.names if before[name]]
     if not letters("".join(line.fixed)):
         return [name for name in known if not after[name]]
-    has_same_words = any(one.fixed == line.fixed and one.names == line.names for one in now)
-    return [name for name in known if after[name] != before[name] or not has_same_words]
+    clauses = {name: clause for one in now for name, clause in one.clauses.items()}
+    return [name for name in known if after[name] != before[name] or clauses.get(name) != line.clauses[name]]
 
 
 def _adopt(words: Words, lines: list[Line], name: str, value: str) -> bool:

@@ -1,0 +1,190 @@
+"""A letter's days, hours and amounts: named in its layout, stored with it, and never changed unnoticed."""
+
+import json
+from datetime import date
+
+import pytest
+from django.urls import reverse
+
+from disclosures import upgrading
+from disclosures.decisions.services.documents import Found
+from disclosures.execution import sheets
+from disclosures.execution.plans import Plan
+from disclosures.letters import values
+from disclosures.letters.cautions import warnings_of
+from disclosures.letters.gaps import gaps_of
+from disclosures.letters.services import redraft_letter, words_of
+from disclosures.letters.told import told_by
+from disclosures.models import FeeSchedule, LetterKind
+from dispatches.services.approvals import Standing, approve_dispatch, submit_paper
+from history.writing import SYSTEM
+from organization.models import Role
+from printing import sheets as printed
+from printing.models import SheetLayout
+from printing.prose.filling import TO_FILL
+from tests.disclosures.factories import received, reference
+from tests.disclosures.letters import drafted, edited, issued, text, ward
+from tests.disclosures.standing import again
+from tests.disclosures.steps import ON, TITLE, decided, documented, heard, notified
+from tests.disclosures.test_letter_checks import BLANKS, typed, url
+from tests.dispatches import desk
+from tests.incidents.pages import boxes, signed_in
+from tests.wards import shared
+from tests.writes import nothing_written, rolled_back
+
+pytestmark = pytest.mark.django_db
+POSTAGE = "送付に要する費用　{postage}円"
+STAMPS = f"送付に要する費用　切手{TO_FILL}円分"
+
+
+def _office():
+    ward()
+    reference(FeeSchedule, sheet_cost=10, payment="窓口で納付")
+    return signed_in(Role.OFFICE)
+
+
+_rows, office = shared(_office)
+
+
+def shared_texts():
+    return SheetLayout.objects.get(code="letter-texts", valid_to=None)
+
+
+def offer():
+    return shared_texts().wording["texts"]["execution"]
+
+
+def store_offer(text):
+    """As an earlier release has stored the office's edit."""
+    layout = shared_texts()
+    layout.wording["texts"]["execution"] = text
+    layout.save_as(SYSTEM, action="edit_reference")
+
+
+def without_names(text):
+    for name in ("first_day", "last_day", "opens", "closes", "preparation_days", "postage", "online_days"):
+        text = text.replace(f"{{{name}}}", TO_FILL)
+    return text
+
+
+def notice(office):
+    """The filled notice of twelve sheets that go by post."""
+    case = documented(received(values={"wished_method": "sending"}), Found(TITLE, 12))
+    decided(case).store_as(SYSTEM, action="load_demo", is_as_wished=True)
+    letter = drafted(again(case))
+    page = f"{url('edit_letter', letter)}?then=issue"
+    assert office.post(page, boxes(office, page) | typed([*BLANKS[:5], "110"])).status_code == 303
+    return edited(letter)
+
+
+def send(office, letter, **fields):
+    page = url("edit_letter", letter)
+    response = office.post(page, boxes(office, page) | fields)
+    letter.refresh_from_db()
+    return response
+
+
+def cautions(letter):
+    return "".join(warnings_of(letter, words_of(letter)))
+
+
+def as_of_an_earlier_release(letter):
+    words = {name: part for name, part in words_of(letter).items() if name not in (values.VALUES, values.LINES)}
+    letter.seal(words=json.dumps(words))
+    return letter.save_as(SYSTEM, action="edit_letter")
+
+
+@pytest.mark.parametrize("is_upgraded", [True, False], ids=["before the upgrade", "on the layout's page"])
+def test_r21_stamps_in_place_of_postage_still_ask_for_230_yen(office, is_upgraded):
+    stamps = offer().replace(POSTAGE, STAMPS)
+    if is_upgraded:
+        store_offer(without_names(stamps))
+        upgrading.name_layout_blanks()
+        with nothing_written():
+            upgrading.name_layout_blanks()
+    else:
+        page = reverse("edit_layout", args=["letter-texts"])
+        edit = {"part-texts-execution": stamps, "valid_from": "2023-04-01"}
+        assert office.post(page, boxes(office, page) | edit).status_code == 303
+    assert offer() == stamps.replace(STAMPS, "送付に要する費用　切手{postage}円分")
+    letter = issued(notice(office))
+    assert "切手110円分" in text(letter, "execution")
+    slip = printed.get(sheets.NOTICE).values(again(letter.case).outcomes.get())
+    assert (slip["copy_cost"], slip["postage"], slip["amount"]) == ("120円", "110円", "230円")
+
+
+def test_the_office_is_shown_what_could_not_be_named_and_its_letters_ask_for_the_value(office):
+    usual = offer()
+    for wording, said in ((f"送付に要する費用　{TO_FILL}の切手", "{postage}"), ("送付に要する費用　110円", "「110」")):
+        store_offer(without_names(usual.replace(POSTAGE, wording)))
+        upgrading.name_layout_blanks()
+        assert offer() == usual.replace(POSTAGE, wording)
+        assert said in "".join(upgrading.layout_warnings())
+        assert said in office.get(reverse("edit_layout", args=["letter-texts"])).text
+    letter = notice(office)
+    assert "「送付に要する費用（円）」が未登録" in cautions(letter)
+    assert "本文に「140円」がありません" in send(office, letter, value_postage="140").text
+    send(office, letter, value_postage="110")
+    assert (told_by(letter).postage, cautions(letter)) == (110, "")
+
+
+def test_a_value_that_is_changed_in_the_text_is_shown_or_asked_for(office):
+    letter = notice(office)
+    assert cautions(letter) == ""
+    for old, new, postage, said in [
+        ("110円", "１４０円", 140, "送付に要する費用（円）は140として扱います"),
+        ("送付に要する費用　110円", "郵送料は110円です", 110, "は110として扱います"),
+        ("110円", "切手140円分", None, "が未登録"),
+        ("110円", "実費", None, "が未登録"),
+        ("・場所", "・駐車場は1回300円です。\n・場所", 110, ""),
+    ]:
+        with rolled_back():
+            changed = edited(letter, execution=text(letter, "execution").replace(old, new))
+            assert told_by(changed).postage == postage, new
+            assert said in cautions(changed) if said else not cautions(changed), new
+            assert told_by(redraft_letter(changed, actor=SYSTEM)).postage == postage, new
+    send(office, letter, text_execution=text(letter, "execution").replace("110円", "切手140円分"), value_postage="140")
+    assert send(office, letter, value_postage="百").status_code == 422
+    send(office, letter, value_postage="1180", value_last_day="8/30")
+    assert all(words in text(letter, "execution") for words in ("切手1,180円分", "令和6年8月30日まで"))
+    assert (told_by(letter).postage, told_by(letter).offered_days[1], cautions(letter)) == (1180, date(2024, 8, 30), "")
+
+
+def test_a_new_draft_takes_the_values_into_a_reworded_layout(office):
+    letter = notice(office)
+    store_offer(offer().replace(POSTAGE, "郵送料は{postage}円"))
+    letter = redraft_letter(letter, actor=SYSTEM)
+    assert ("3日、郵送料は110円" in text(letter, "execution"), told_by(letter).postage) == (True, 110)
+
+
+def test_a_third_party_is_told_no_day_that_is_not_stored(office):
+    case = received()
+    heard(case)
+    letter = edited(drafted(again(notified(case).case), LetterKind.THIRD_PARTY_TOLD, paper_day=ON))
+    send(office, letter, text_execute_on="令和6年7月10日以降")
+    assert [gap.field for gap in gaps_of(letter, words_of(letter))] == ["text_execute_on"]
+    send(office, letter, value_execute_on="7/10")
+    assert (gaps_of(letter, words_of(letter)), told_by(letter).execute_on) == ([], date(2024, 7, 10))
+
+
+def test_a_postage_that_an_earlier_letter_does_not_yield_is_asked_for(office):
+    for wording, cost in (("110円", 230), ("切手110円分", None)):
+        letter = notice(office)
+        letter = edited(letter, execution=text(letter, "execution").replace("110円", wording))
+        case = again(issued(as_of_an_earlier_release(letter)).case)
+        plan = Plan(case.outcomes.get(), ON)
+        assert (plan.cost, plan.offered_days) == (cost, [date(2024, 7, 1), date(2024, 7, 31)])
+    assert "送付に要する費用が未登録です" in office.get(case.get_absolute_url()).text
+    assert office.get(reverse("print_cost_notice", args=[case.pk, plan.outcome.pk])).status_code in (302, 303)
+
+
+def test_naming_the_blanks_voids_no_approval(office):
+    letter = as_of_an_earlier_release(notice(office))
+    store_offer(without_names(offer().replace(POSTAGE, STAMPS)))
+    desk.choose()
+    people = desk.office()
+    dispatch = submit_paper(letter.PAPER_KIND, letter, on=desk.TODAY, actor=people.clerk)
+    approve_dispatch(dispatch, on=desk.TODAY, actor=people.head)
+    upgrading.name_layout_blanks()
+    letter.refresh_from_db()
+    assert (letter.stage, Standing.of(dispatch.paper_kind, letter).is_void) == ("approved", False)

@@ -41,11 +41,14 @@ def test_no_view_of_the_desk_takes_more_than_46_queries():
         assert response.status_code == 303, words(html.fromstring(response.text).find_class("summary-errors")[0])
         return response["Location"]
 
+    def issue_and_send():
+        press(desk.clerk, press(desk.clerk), way="letter", retention_years="")
+
     def send(**typed):
         press(desk.clerk, number=f"第{Letter.objects.count() + 1}号", **typed)
         shown(desk.clerk)
         press(desk.head)
-        press(desk.clerk, sending="now", means="letter")
+        issue_and_send()
 
     def send_two():
         count = Letter.objects.count()
@@ -54,7 +57,7 @@ def test_no_view_of_the_desk_takes_more_than_46_queries():
         shown(desk.clerk)
         press(desk.head)
         for _ in range(2):
-            press(desk.clerk, sending="now", means="letter")
+            issue_and_send()
 
     def expected_event():
         return html.fromstring(shown(desk.clerk).text).find_class("btn-expected")[0].get("href")

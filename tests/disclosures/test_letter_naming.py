@@ -49,6 +49,10 @@ def naming_letter():
     return edited(letter, information="見本　花子の面談記録")
 
 
+def left_as_dated(letter):
+    return {"issuing": "left", "sent_on": letter.paper_day, "means": "letter"}
+
+
 class TestALetterThatNamesWhoAsks:
     _letter, letter = shared(naming_letter, scope="class")
     _office, office = shared(partial(signed_in, Role.OFFICE), scope="class")
@@ -57,7 +61,7 @@ class TestALetterThatNamesWhoAsks:
         url = reverse("issue_letter", args=[letter.case_id, letter.pk])
         for page in (url, letter.get_absolute_url()):
             assert "「見本　花子」は、請求者の氏名または住所と同じ語句です" in office.get(page).content.decode()
-        typed = boxes(office, url) | {"sent_on": letter.paper_day}
+        typed = boxes(office, url) | left_as_dated(letter)
         reason = "同姓同名の別の人であることを、所管課に確かめた。"
         for given, words in [
             ({}, "「上記の語句は、請求者を示すものではない」にチェックを入れてください。"),
@@ -84,5 +88,5 @@ class TestALetterThatNamesWhoAsks:
         office.post(url, boxes(office, url) | {"text_information": "面談の記録"})
         url = reverse("issue_letter", args=[letter.case_id, letter.pk])
         assert set(boxes(office, url)) == {"lock", "issuing"}
-        assert office.post(url, boxes(office, url) | {"sent_on": letter.paper_day}).status_code == 303
+        assert office.post(url, boxes(office, url) | left_as_dated(letter)).status_code == 303
         assert letter.history.filter(action="issue_letter").get().history_change_reason == "通知書等の発出"

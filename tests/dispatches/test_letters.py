@@ -185,7 +185,8 @@ def test_the_person_is_notified_when_the_sending_is_recorded_and_that_can_be_cor
     letter = issue(desk.letter, sends_later=True)
     dispatch, day = dispatch_of(letter), letter.paper_day
     assert notified_on(letter) is None
-    assert lead(letter).button.url == groups(desk.clerk)["papers_to_send"].rows[0].url
+    assert lead(letter).button.url == reverse("record_sending", args=[dispatch.pk])
+    assert groups(desk.clerk)["papers_to_send"].rows[0].url == dispatch.paper_kind.desk_url(dispatch)
     assert any("送付" in point for point in unfinished(letter.case, TODAY))
     for wrong in (day - timedelta(1), TODAY + timedelta(1)):
         with refused(ValidationError, "送付日"):

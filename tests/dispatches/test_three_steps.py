@@ -60,7 +60,7 @@ def test_issuing_asks_nothing_dates_the_letter_today_and_sends_nothing(desk):
             assert asked(page) == set()
             assert format_date(TODAY) in page.context["paper"]
             url, served = desk_form(page)
-            following = desk.browser.post(url, served, follow=True)
+            following = desk.browser.get(desk.browser.post(url, served)["Location"])
             dispatch = dispatch_of(letter)
             assert (dispatch.paper_day, dispatch.issued_on, dispatch.sent_on) == (TODAY, TODAY, None)
             assert asked(following) == {"way", "tracking_number", "sent_on"}
@@ -87,7 +87,7 @@ def test_a_letter_that_has_left_bears_its_true_day_which_is_not_before_its_appro
     day = desk.letter.paper_day + timedelta(2)
     (url,) = html.fromstring(opened(desk).text).xpath("//a[.='既に送付した書類を登録']/@href")
     _, served = desk_form(desk.browser.get(url))
-    assert (served["sent_on"], "means" in served) == ("", False)
+    assert not (served.get("sent_on") or served.get("means"))
     typed = served | {"sent_on": day, "means": "letter", "approver": "総務課長", "is_day_confirmed": "on"}
     assert "より前です" in desk.browser.post(url, typed | {"approved_on": day + timedelta(1)}).text
     assert desk.browser.post(url, typed | {"approved_on": day}).status_code == 303

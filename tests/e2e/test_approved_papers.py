@@ -163,12 +163,10 @@ def answer(page, title, document):
     page.get_by_role("link", name=title, exact=True).click()
     request.press(page, "回答")
     page.get_by_label("保有している", exact=True).check()
-    page.get_by_role("textbox", name="文書の件名").first.fill(document)
-    page.get_by_role("textbox", name="枚数").first.fill("3")
-    page.get_by_role("textbox", name="開示しない部分").first.fill("同席した親族の氏名および相談員の氏名")
-    page.get_by_role("combobox", name="条文・文例").first.select_option(label="　文例：他の個人の氏名など")
-    page.get_by_role("textbox", name="理由").first.fill("相談に関わった本人以外の個人を識別できるためです。")
-    request.press(page, "回答")
+    part = "同席した親族の氏名および相談員の氏名"
+    reason = "相談に関わった本人以外の個人を識別できるためです。"
+    request.fill_document(page, document, part, "　文例：他の個人の氏名など", reason)
+    request.press(page, "情報公開課に回答")
 
 
 def fill_statement(page):

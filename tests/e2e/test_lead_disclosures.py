@@ -74,9 +74,10 @@ def test_an_ordinary_disclosure_takes_21_screens_and_its_letter_one_typed_field(
     holder.page.get_by_label("保有している", exact=True).check()
     holder.page.get_by_role("button", name="対象者を表示").click()
     expect(holder.page.get_by_text(PERSON["name"])).to_be_visible()
-    holder.page.get_by_role("textbox", name="文書の件名").first.fill(TITLE)
-    holder.page.get_by_role("textbox", name="枚数").first.fill("3")
-    holder.next("回答")
+    request.fill_document(holder.page, TITLE)
+    purpose = holder.page.get_by_role("combobox", name="利用目的")
+    purpose.select_option(label=purpose.locator("option", has_text="健康相談（見本）").inner_text())
+    holder.next("情報公開課に回答")
 
     office.goto("/")
     clerk.start(title)

@@ -65,13 +65,24 @@ def answer(page, title, is_held, ground="　文例：他の個人の氏名など
     expect(page.get_by_text(PERSON["name"])).to_be_visible()
     expect(held).to_be_checked()
     if is_held:
-        page.get_by_role("textbox", name="文書の件名").first.fill(TITLE)
-        page.get_by_role("textbox", name="枚数").first.fill("3")
-        page.get_by_role("textbox", name="開示しない部分").first.fill(WITHHELD)
-        page.get_by_role("combobox", name="条文・文例").first.select_option(label=ground)
-        page.get_by_role("textbox", name="理由").first.fill(reason)
-    press(page, "回答")
+        fill_document(page, TITLE, WITHHELD, ground, reason)
+    else:
+        field(page, "保有していない理由").fill("作成していないため。")
+    press(page, "情報公開課に回答")
     expect(page.get_by_text("回答済").first).to_be_visible()
+
+
+def fill_document(page, title, part="", ground="", reason=""):
+    """The first document of an answer, with the first purpose that its department has registered."""
+    page.get_by_role("textbox", name="文書の件名").fill(title)
+    page.get_by_role("textbox", name="枚数").fill("3")
+    for purpose in page.get_by_role("combobox", name="利用目的").all():
+        purpose.select_option(index=1)
+    page.get_by_role("radio", name="ある" if part else "ない", exact=True).check()
+    if part:
+        page.get_by_role("textbox", name="開示しない部分").fill(part)
+        page.get_by_role("combobox", name="条文・文例").select_option(label=ground)
+        page.get_by_role("textbox", name="理由").fill(reason)
 
 
 def fill_first_letter(page, number="8総第1号"):

@@ -105,8 +105,7 @@ def test_a_town_issues_its_first_decision_letter_within_fifteen_pages(town):
     walk.next("受付")
 
     page.get_by_label("保有している", exact=True).check()
-    page.get_by_role("textbox", name="文書の件名").first.fill(request.TITLE)
-    page.get_by_role("textbox", name="枚数").first.fill("3")
+    request.fill_document(page, request.TITLE)
     walk.next("回答")
 
     request.choose_result(page)

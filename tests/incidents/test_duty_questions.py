@@ -13,7 +13,6 @@ from tests.home.dashboards import tasks
 from tests.incidents.desk_user import DeskUser, officer_with_policy
 from tests.incidents.factories import known
 from tests.incidents.pages import boxes
-from tests.incidents.test_statements import complete, drafted
 from tests.incidents.test_steps import CLEAR
 from tests.organization.factories import person
 from tests.wards import shared
@@ -106,7 +105,6 @@ def test_a_page_that_was_opened_before_new_facts_came_saves_nothing(officer):
 
 def test_no_form_opens_on_a_verdict_or_a_guess(officer):
     incident = known(channel="mail", has_private_note=True, **CLEAR)
-    report = complete(drafted(incident, day=TODAY))
     client = DeskUser(officer).client
     for route, keys, names in (
         ("report_incident", [], "actor noticed_on kind"),
@@ -116,7 +114,6 @@ def test_no_form_opens_on_a_verdict_or_a_guess(officer):
         ("word_incident", [incident.pk], "way"),
         ("edit_tellings", [incident.pk], "audience told_on means reach"),
         ("edit_measures", [incident.pk], "done_on"),
-        ("issue_statement", [incident.pk, report.pk], "sending"),
         ("answer_complaint", [complaint().pk], "result"),
     ):
         served = boxes(client, reverse(route, args=keys))

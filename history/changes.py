@@ -10,7 +10,7 @@ from django.db import models
 
 from common import fiscal_year, last_days
 from common.templatetags.ui import moment_text
-from common.wareki import format_date
+from common.wareki import PartialDate, format_date
 from history import actions, deleted
 from history.keyed_texts import Decrypted
 from history.versions import VersionModel
@@ -98,7 +98,15 @@ def between(pairs: Iterable[tuple[Any, Any]]) -> list[list[Change]]:
 
 def of_row(row: models.Model, before: Any, after: Any, without: Collection[str]) -> list[Change]:
     """How two history rows differ but for the fields `without`; `row` may have the related rows at hand."""
-    return _changes(before, after, _Names(row), without)
+    respelt = [field.name for field in after.tracked_fields if _is_same_date(before, after, field.attname)]
+    return _changes(before, after, _Names(row), [*without, *respelt])
+
+
+def _is_same_date(before: models.Model, after: models.Model, name: str) -> bool:
+    """R9.4.1 and 令和9年4月1日 are one date."""
+    old = getattr(before, name, None)
+    new = getattr(after, name)
+    return isinstance(old, PartialDate) and isinstance(new, PartialDate) and old.told() == new.told()
 
 
 def trails_of(rows: Iterable[Any]) -> dict[tuple[type, Any], list[Any]]:

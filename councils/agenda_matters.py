@@ -1,4 +1,4 @@
-"""Offers the agenda a report on each proposal that was called off after the council had heard it."""
+"""Offers the agenda the report on 業務, and one on each proposal that was called off after the council had heard it."""
 
 from collections.abc import Sequence
 from datetime import date, datetime
@@ -9,6 +9,7 @@ from django.utils.text import Truncator
 
 from common.wareki import format_date
 from councils.agenda import call_offs
+from councils.agenda.activities import ActivityReport
 from councils.agenda.call_offs import CallOff
 from councils.agenda.matters import OFFERED, Matter, open_items, register
 from councils.letters.queries import closed_items
@@ -17,6 +18,8 @@ from history.memo import CONSTANT_TABLES
 from records.models import Proposal
 
 CONSTANT_TABLES.add(MigrationRecorder.Migration._meta.db_table)  # or the home would not keep its tasks
+
+register(ActivityReport)
 
 
 @register

@@ -10,7 +10,7 @@ register(
         "bodies",
         Body,
         Group.COUNCILS,
-        "審議会、審査会などの名称、事務局と、諮問書・答申書を使用するかどうかです。",
+        "審議会、審査会などの名称、事務局と、諮問書・答申書の使用、業務の登録・変更・廃止の報告の設定です。",
         ["name", "short_name", "kind", "office"],
         create_page="create_body",
         links=lambda row: [("取消し", reverse("strike_out_body", args=[row.pk]))],

@@ -57,10 +57,12 @@ def build(identities: Collection[int]) -> Iterable[Document]:
     for item in items:
         outcome = getattr(item, "outcome", None)
         lines = [Line("会議", f"{item.meeting}　{item.consultation or ''}"), Line("説明担当課", item.presenter)]
+        lines.append(Line("論点", item.point))
         if outcome is not None and not outcome.is_undone:
             lines += [
                 Line("結果", f"{outcome.get_result_display()}　{outcome.phrase}"),
                 Line("付された条件", outcome.conditions),
+                Line("付帯意見", outcome.opinion),
                 Line("反対の意見", outcome.dissent),
             ]
         lines += papers[item.pk] + said[item.pk]

@@ -32,7 +32,7 @@ def proposals() -> QuerySet[Proposal]:
     """Return those with a sheet that was called off, and those that were withdrawn during their 継続審議."""
     items = AgendaItem.objects.filter(is_removed=False, proposal__status=Status.WITHDRAWN)
     deferred = Q(outcome__result=Result.CONTINUED, outcome__is_undone=False)
-    condition = Q(pk__in=items.filter(deferred, block__kind=BlockKind.CONSULTATION).values("proposal"))
+    condition = Q(pk__in=items.filter(deferred, block__kind=BlockKind.CONSULTATION, point="").values("proposal"))
     # On an agenda that has it again, the council hears of the withdrawal as that item's result.
     condition &= ~Q(pk__in=items.exclude(deferred).values("proposal"))
     for kind in KINDS.values():

@@ -27,8 +27,11 @@ def waiting(kind: str) -> QuerySet[Proposal]:
 
 
 def standing(kind: str) -> QuerySet[AgendaItem]:
-    """Items with a file in blocks of this kind that are still to be dealt with."""
-    items = AgendaItem.objects.filter(is_removed=False, proposal__isnull=False, block__kind=kind)
+    """Items with a file in blocks of this kind that are still to be dealt with. One with a point reports its file."""
+    of_kind = Q(block__kind=kind, point="")
+    if kind == BlockKind.REPORT:
+        of_kind |= ~Q(point="")
+    items = AgendaItem.objects.filter(of_kind, is_removed=False, proposal__isnull=False)
     settled = Q(outcome__isnull=False, outcome__is_undone=False)
     return items.exclude(settled).exclude(meeting__status=MeetingStatus.CANCELLED)
 

@@ -12,13 +12,13 @@ from common.validators import reason_text
 from common.wareki import format_date
 from councils.agenda import matters
 from councils.agenda.agenda import Part
-from councils.agenda.lawful import ground_of, grounds_of
+from councils.agenda.lawful import consults_on_files, grounds_for
 from councils.agenda.ordering import Order, block_moved, item_moved, parse, placed
 from councils.meetings.forms.meetings import count_field
 from councils.models import AgendaItem, Amendment, BlockKind, Meeting, Subject
 from incidents.models import Incident
 from organization import modules
-from web.forms import RowForm, area, text_box, token_field
+from web.forms import RowForm, StepForm, area, text_box, token_field
 
 # A file comes from the list of what waits, 事前一括承認基準の適用 with it.
 _FREE_SUBJECTS = [
@@ -135,7 +135,7 @@ class AddItemForm(ItemForm):
 
     def __init__(self, *args: Any, meeting: Meeting, parts: Sequence[Part], **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
-        offer_matters(self, "matter", offered := matters.waiting(timezone.localdate()), "選択しない")
+        offer_matters(self, "matter", offered := matters.waiting_for(meeting, timezone.localdate()), "選択しない")
         if not offered:
             del self.fields["matter"]
         amendments = Amendment.objects.filter(body=meeting.body_id)
@@ -178,6 +178,30 @@ class AddItemForm(ItemForm):
         return given | {"block": self._blocks.get(given["block"], given["block"])}
 
 
+class PointForm(StepForm):
+    point = text_box(
+        "どの点について意見を聴きますか",
+        help_text="専門的な知見が特に必要な論点を、諮問書に記載します（法第129条）。案件の可否は、諮問しません。",
+        error_messages={"required": "意見を聴く論点を入力してください。案件の可否は、諮問できません。"},
+    )
+
+
+def _ground_field(item: AgendaItem) -> forms.ChoiceField:
+    return forms.ChoiceField(
+        label="諮問の根拠",
+        choices=[(words, words) for words in grounds_for(item)],
+        widget=forms.RadioSelect(attrs={"class": "boxes-v"}),
+    )
+
+
+class GroundForm(StepForm):
+    def __init__(self, *, item: AgendaItem, **kwargs: object) -> None:
+        super().__init__(**kwargs)
+        self.fields["ground"] = _ground_field(item)
+        if item.consultation is not None:
+            self.fields["ground"].initial = item.consultation.ground
+
+
 class NumberForm(WardForm):
     """諮問番号."""
 
@@ -186,11 +210,10 @@ class NumberForm(WardForm):
 
     def __init__(self, *args: Any, item: AgendaItem, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
-        if offered := ground_of(item.meeting, item.subject):
-            self.fields["ground"].choices = [(words, words) for words in grounds_of(item.meeting.body)]
-            self.fields["ground"].initial = offered
-        else:
+        if consults_on_files(item.meeting.body, item.meeting.held_on):
             del self.fields["ground"]
+        else:
+            self.fields["ground"] = _ground_field(item)
 
 
 class CorrectNumberForm(WardForm):

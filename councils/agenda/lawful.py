@@ -14,17 +14,18 @@ from history.errors import DomainError
 CITATION = "個人情報の保護に関する法律第129条"
 WORDS = (
     "令和5年4月1日からの会議では、電算結合・外部委託・目的外利用・外部提供を、種類によって諮問することはできません。"
-    f"報告として次第に追加してください（{CITATION}）。"
+    f"報告として次第に追加してください。意見を聴く論点があるときは、その議題の「論点を諮問する」を押します（{CITATION}）。"
 )
 
 
-# What may still be asked, with the article; an item of that subject is asked on that ground (domain §3.8, §4).
+# What may still be asked, with the article (domain §3.8, §4).
 GROUNDS = {
     Subject.FREE: f"個人情報保護の制度の在り方（{CITATION}）",
     Subject.AMENDMENT: f"条例の改正（{CITATION}）",
     Subject.AUDIT: f"安全管理の考え方（{CITATION}）",
     Subject.ASSESSMENT: "特定個人情報保護評価の第三者点検（特定個人情報保護評価に関する規則第7条第4項）",
 }
+POINT_GROUND = f"個人情報の適正な取扱いの確保（{CITATION}）"
 APPEAL_GROUND = "審査請求（個人情報の保護に関する法律第105条第3項において準用する同条第1項）"
 # What a title says that names a single case of a kind.
 _CASES = ("電子計算組織の結合", "電算結合", "外部委託", "目的外利用", "外部提供")
@@ -47,28 +48,44 @@ def is_asked_under_the_act(day: date) -> bool:
     return BodyRule.objects.as_of(day).filter(body__kind=BodyKind.MANAGEMENT).exists()
 
 
-def require_lawful(meeting: Meeting, title: str, subject: str) -> None:
-    """Raise OnlyReported for a file as 諮問 at a meeting that may only be told of it."""
-    if subject == Subject.PROPOSAL and not consults_on_files(meeting.body, meeting.held_on):
+def require_lawful(meeting: Meeting, title: str, subject: str, point: str = "") -> None:
+    """Raise OnlyReported for a file as 諮問, without a point, at a meeting that may only be told of it."""
+    if subject == Subject.PROPOSAL and not point and not consults_on_files(meeting.body, meeting.held_on):
         raise OnlyReported(title)
 
 
 def ground_of(meeting: Meeting, subject: str) -> str:
-    """諮問の根拠 that an item of `subject` is offered; empty where the ordinance had the council asked by kind."""
+    """Return the ground that the law fixes for a third-party review or an appeal. Any other is a person's choice."""
     if consults_on_files(meeting.body, meeting.held_on):
         return ""
     if meeting.body.kind == BodyKind.APPEALS and subject == Subject.FREE:
         return APPEAL_GROUND
-    return GROUNDS.get(Subject(subject), GROUNDS[Subject.FREE])
+    return GROUNDS[Subject.ASSESSMENT] if subject == Subject.ASSESSMENT else ""
+
+
+def lacks_ground(item: AgendaItem) -> bool:
+    """Say whether it is a 諮問 under the Act whose ground nobody has chosen."""
+    if item.consultation is None or item.consultation.ground:
+        return False
+    return not consults_on_files(item.meeting.body, item.meeting.held_on)
+
+
+def grounds_for(item: AgendaItem) -> list[str]:
+    """Return the grounds from which one is chosen. A point is neither an appeal nor a third-party review."""
+    if item.point:
+        return [POINT_GROUND, GROUNDS[Subject.AUDIT], GROUNDS[Subject.FREE]]
+    return grounds_of(item.meeting.body)
 
 
 def grounds_of(body: Body) -> list[str]:
     """The grounds on which `body` may be asked; a 審査会 hears appeals, and may be the body of 法129条 too."""
-    return [*([APPEAL_GROUND] if body.kind == BodyKind.APPEALS else []), *GROUNDS.values()]
+    return [*([APPEAL_GROUND] if body.kind == BodyKind.APPEALS else []), *GROUNDS.values(), POINT_GROUND]
 
 
 def looks_like_a_case(item: AgendaItem) -> bool:
     """Whether a 諮問 that the law does not let be asked by kind reads as one: a person has to look."""
+    if item.point:
+        return False
     return not consults_on_files(item.meeting.body, item.meeting.held_on) and any(
         words in item.title for words in _CASES
     )
@@ -78,5 +95,5 @@ def unlawful_items(meeting: Meeting) -> list[AgendaItem]:
     """諮問 of files on the agenda of `meeting` that stands after the change of the law; none where all is well."""
     if consults_on_files(meeting.body, meeting.held_on):
         return []
-    items = meeting.items.filter(is_removed=False, subject=Subject.PROPOSAL, block__kind="consultation")
+    items = meeting.items.filter(is_removed=False, subject=Subject.PROPOSAL, block__kind="consultation", point="")
     return list(items)

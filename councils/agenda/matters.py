@@ -97,6 +97,15 @@ class Matter:
         issued_on: date = self.row.issued_on
         return issued_on
 
+    @property
+    def keys(self) -> list[str]:
+        """Return what its item is to remember, where one report lists several things."""
+        return []
+
+    def is_for(self, meeting: Meeting) -> bool:
+        """Say whether the meeting's body is the one to hear it."""
+        return True
+
     def is_task(self, last_met_on: date) -> bool:
         """Say whether the secretariat is asked to put it on an agenda."""
         return self.is_paper and (self.row.was_listed or self.since >= last_met_on)
@@ -163,7 +172,7 @@ class Review(Matter):
             raise DomainError(self.date_rule)
 
     def settle(self, outcome: Outcome, actor: Actor) -> None:
-        opinions = "\n".join(filter(None, [outcome.phrase, outcome.conditions]))
+        opinions = "\n".join(filter(None, [outcome.phrase, outcome.conditions, outcome.opinion]))
         take_review(self.row, on=outcome.decided_on, body=outcome.item.meeting.body.name, said=opinions, actor=actor)
 
     def unsettle(self, outcome: Outcome, actor: Actor) -> None:
@@ -264,6 +273,11 @@ def waiting(day: date, *, also_listed: bool = False) -> list[Matter]:
     for kind in (one for one in _kinds().values() if modules.is_on(one.page)):
         found += kind.offered(day, also_listed=also_listed)
     return found
+
+
+def waiting_for(meeting: Meeting, day: date) -> list[Matter]:
+    """Return `waiting` without what is another body's."""
+    return [matter for matter in waiting(day) if matter.is_for(meeting)]
 
 
 def follow(outcome: Outcome, actor: Actor) -> None:

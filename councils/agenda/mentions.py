@@ -1,14 +1,20 @@
 """審議会での案件: on the page of a file, the meetings on whose agenda it stands."""
 
+from dataclasses import dataclass
+
+from django.db.models import Q, QuerySet
 from django.template.loader import render_to_string
 from django.utils.safestring import SafeString, mark_safe
 
-from councils.models import AgendaItem, FollowUp, FollowUpStatus, MeetingStatus
+from councils.models import AgendaItem, CouncilLetter, FollowUp, FollowUpStatus, MeetingStatus, Outcome
+from councils.papers import filings
+from councils.papers.readiness import UNDER_WAY
 from organization import rules
 from organization.models import User
-from records.models import Proposal
+from records.models import Proposal, RecordVersion
 from records.proposals import mentions
 from records.states import Status
+from registry.coming import timeline_of
 
 # Not on its way to the council yet.
 # With the office, before the council has it.
@@ -17,25 +23,76 @@ MOST = 10
 _BEFORE = {Status.DRAFT, Status.AWAITING_HEAD, Status.SUBMITTED, Status.ACCEPTED}
 
 
+@dataclass(frozen=True)
+class ItemMention:
+    item: AgendaItem
+    letters: list[CouncilLetter]
+
+    @property
+    def outcome(self) -> Outcome | None:
+        outcome = getattr(self.item, "outcome", None)
+        return None if outcome is None or outcome.is_undone else outcome
+
+    @property
+    def place(self) -> str:
+        return str(self.item.consultation or self.item.block.get_kind_display())
+
+    @property
+    def is_ahead(self) -> bool:
+        return self.item.meeting.status in UNDER_WAY
+
+
 def register_mentions() -> None:
     """Called once, while the application starts."""
     mentions.register(on_agendas)
     mentions.register(owed)
     mentions.register(way_to_similar)
+    mentions.register_for_records(on_record)
 
 
 def on_agendas(user: User, proposal: Proposal) -> SafeString:
     """「第7期第7回審議会　諮問第9号に付議」 for each; nothing for a file that stands on none.
 
-    One statement, and none for a file that has not come so far: with its place on an agenda it is 付議.
+    No query for a file that has not come so far: with its place on an agenda it is 付議.
     """
     if (proposal.status in _BEFORE and not proposal.deferred_on) or not rules.may(user, "view_agenda"):
         return mark_safe("")
-    items = AgendaItem.objects.filter(proposal=proposal, is_removed=False).exclude(
-        meeting__status=MeetingStatus.CANCELLED
+    found = _mentions(AgendaItem.objects.filter(proposal=proposal))
+    if not found:
+        return mark_safe("")
+    paper = filings.open_papers(proposal).first() if proposal.is_waiting else None
+    may_add = (
+        paper is not None
+        and rules.may_on(user, "add_to_paper", proposal)
+        and not filings.obstacle_to_addition(paper, user)
     )
-    items = items.select_related("meeting__body", "consultation", "block").order_by("meeting__held_on", "pk")
-    return render_to_string("councils/_mentions.html", {"items": items}) if items else mark_safe("")
+    context = {"mentions": found, "proposal": proposal, "paper": paper, "may_add": may_add}
+    return render_to_string("councils/_mentions.html", context)
+
+
+def on_record(user: User, record: RecordVersion) -> SafeString:
+    """Show the points and opinions on this version and on those before it, which its sheet cannot tell."""
+    if not (record.has_effect or record.is_change) or not rules.may(user, "view_agenda"):
+        return mark_safe("")
+    of_record = Q(proposal=record.proposal_id)
+    if record.is_change:
+        earlier = timeline_of(record).versions(record).filter(pk__lt=record.pk)
+        of_record |= Q(proposal__in=earlier.values("proposal"))
+    has_opinion = Q(outcome__is_undone=False, outcome__opinion__gt="")
+    found = _mentions(AgendaItem.objects.filter(of_record, ~Q(point="") | has_opinion))
+    if not found:
+        return mark_safe("")
+    return render_to_string("councils/_record_mentions.html", {"mentions": found, "record": record})
+
+
+def _mentions(rows: QuerySet[AgendaItem]) -> list[ItemMention]:
+    """A letter stands at the item from which it was drafted."""
+    rows = rows.filter(is_removed=False).exclude(meeting__status=MeetingStatus.CANCELLED)
+    items = list(
+        rows.select_related("meeting__body", "consultation", "block", "outcome").order_by("meeting__held_on", "pk")
+    )
+    letters = list(CouncilLetter.objects.in_force().filter(item__in=[item for item in items if item.consultation_id]))
+    return [ItemMention(item, [letter for letter in letters if letter.item_id == item.pk]) for item in items]
 
 
 def owed(user: User, proposal: Proposal) -> SafeString:

@@ -1,5 +1,13 @@
 """Routes the pages of a 諮問 on a point, and the page on which a 課 adds to its paper."""
 
-from django.urls import URLPattern
+from django.urls import path
 
-urlpatterns: list[URLPattern] = []
+from councils.agenda.views import points
+from councils.papers.addition_views import AddToPaperView
+
+urlpatterns = [
+    path("agenda-items/<int:pk>/point/", points.ConsultOnPointView.as_view(), name="consult_on_point"),
+    path("agenda-items/<int:pk>/point/withdraw/", points.WithdrawPointView.as_view(), name="withdraw_point"),
+    path("agenda-items/<int:pk>/ground/", points.ChooseGroundView.as_view(), name="choose_ground"),
+    path("proposals/<int:pk>/addition/", AddToPaperView.as_view(), name="add_to_paper"),
+]

@@ -5,6 +5,7 @@ from typing import Any
 
 from councils.amendments.comparing import compared, shortened
 from councils.models import Amendment
+from councils.papers.dates import in_paper_style
 from printing.prose.cleaning import clean
 from printing.prose.setting import pieces
 from printing.sheets import Sheet, register
@@ -38,6 +39,7 @@ def context(values: Mapping[str, Any], layout: Mapping[str, Any], baseline: obje
     return {
         "sheet": {"code": layout["code"], "title": layout["title"]},
         **given,
+        "dated": in_paper_style(given["dated"]),
         "lead": pieces(clean(given["lead"])) if given["lead"] else [],
         "sections": [
             (labels[key], pieces(clean(values.get(key, ""))))

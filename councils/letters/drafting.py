@@ -18,9 +18,9 @@ from printing import sheets
 # These print below 記, in this order.
 SECTIONS: dict[str, tuple[str, ...]] = {
     LetterKind.CONSULTATION: ("question", "reasons", "ground", "presenter"),
-    LetterKind.OPINION: ("conclusion", "conditions", "reasons", "dissent", "course"),
+    LetterKind.OPINION: ("conclusion", "conditions", "opinion", "reasons", "dissent", "course"),
 }
-_PROSE = {"question", "conclusion", "conditions", "dissent", "ground", "course"}
+_PROSE = {"question", "conclusion", "conditions", "opinion", "dissent", "ground", "course"}
 
 
 def departments_of(item: AgendaItem) -> list[Department]:
@@ -73,10 +73,12 @@ def facts_of(letter: CouncilLetter) -> list[Fact]:
     day = max(letter.paper_day, timezone.localdate())
     chair = [consultation.body.name, chair_of(consultation.body, day)]
     head = signature(letter.organ, day)
+    title = item.asked_title
     if letter.is_opinion:
-        words = {"addressee": head, "sender": "　".join(chair), "title": item.title, **_opinion_words(letter, item)}
+        words = {"addressee": head, "sender": "　".join(chair), "title": title, **_opinion_words(letter, item)}
     else:
-        words = {"addressee": "\n".join(chair), "sender": head, "title": item.title, "question": item.title}
+        question = _with_plain_breaks(item.point) or title
+        words = {"addressee": "\n".join(chair), "sender": head, "title": title, "question": question}
         words |= {"ground": consultation.ground, "presenter": item.presenter}
     words["consultation_number"] = str(consultation.number)
     labels = {field.name: str(field.verbose_name) for field in CouncilLetter._meta.fields}
@@ -107,6 +109,7 @@ def _opinion_words(letter: CouncilLetter, item: AgendaItem) -> dict[str, str]:
         "resolution": outcome.resolution,
         "conclusion": _conclusion(letter, outcome),
         "conditions": _with_plain_breaks(outcome.conditions),
+        "opinion": _with_plain_breaks(outcome.opinion),
         "dissent": _with_plain_breaks(outcome.dissent),
         "citation": "",
     }
@@ -121,6 +124,8 @@ def _opinion_words(letter: CouncilLetter, item: AgendaItem) -> dict[str, str]:
         # The 諮問書 is never published. What was drafted before a PDF took its place was never asked.
         if request.upload_id is None and request.question != request.title:
             events.append(f"諮問事項：{_with_plain_breaks(request.question)}")
+    if item.point and (request is None or request.upload_id):
+        events.append(f"諮問事項：{_with_plain_breaks(item.point)}")
     for heard in queries.items_of(letter.consultation).filter(outcome__is_undone=False):
         result = heard.outcome.get_result_display()
         if heard.meeting.lacked_quorum and heard != item:

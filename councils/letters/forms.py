@@ -61,6 +61,7 @@ class LetterForm(LockedForm):
     question = text_box("諮問事項", validators=[long_text])
     conclusion = text_box("結論", validators=[long_text])
     conditions = text_box("付された条件", required=False, validators=[long_text])
+    opinion = text_box("付帯意見", required=False, validators=[long_text])
     reasons = text_box("理由", 6, required=False, validators=[long_text], help_text="空欄の項目は、印刷しません。")
     dissent = text_box("反対の意見", 2, required=False, validators=[long_text])
     ground = text_box("諮問の根拠", 2, required=False, validators=[long_text])

@@ -1,5 +1,6 @@
 """Says why a letter cannot take a step, for the services and the pages alike. Each gives a sentence, or nothing."""
 
+from councils.agenda.lawful import lacks_ground
 from councils.letters import drafting, queries
 from councils.models import AgendaItem, CouncilLetter, LetterKind
 from printing.prose.filling import has_blank
@@ -11,6 +12,7 @@ OFF_THE_AGENDA = (
 )
 CLOSED = "非公開の議題または会議で審議した諮問の答申書は、公開できません。"
 NO_RESULT = "答申する審議の結果がありません。先に、会議の進行で結果を記録してください。"
+NO_GROUND = "諮問の根拠が選択されていません。諮問書のページで「根拠を選択」を押してください。"
 _NO_ITEM = "この諮問は、どの会議の次第にもありません。先に、議題を次第に追加してください。"
 
 
@@ -32,9 +34,17 @@ def missing_source(letter: CouncilLetter) -> str:
     return NO_RESULT if letter.kind == LetterKind.OPINION else _NO_ITEM
 
 
+def needs_ground(letter: CouncilLetter) -> bool:
+    if letter.is_opinion or letter.ground.strip():
+        return False
+    return lacks_ground(letter.item)
+
+
 def unfinished_text(letter: CouncilLetter) -> str:
     if letter.upload_id:
         return ""
+    if needs_ground(letter):
+        return NO_GROUND
     sections = drafting.SECTIONS[letter.kind]
     for field in CouncilLetter._meta.fields:
         if field.name not in ("title", "addressee", "sender", *sections):

@@ -32,7 +32,13 @@ def decisions() -> QuerySet:
     """Return the results that an opinion can state, each with all its words as `resolution`."""
     label = Case(*(When(result=result, then=Value(result.label)) for result in DECISIONS))
     gap = Value("\n")
-    words = Concat(label, gap, "phrase", gap, "conditions", gap, "dissent", output_field=TextField())
+    # Without an opinion the words are those that earlier letters have stored.
+    opinion = Case(
+        When(opinion="", then=Value("")),
+        default=Concat(gap, "opinion", output_field=TextField()),
+        output_field=TextField(),
+    )
+    words = Concat(label, gap, "phrase", gap, "conditions", gap, "dissent", opinion, output_field=TextField())
     return Outcome.objects.filter(is_undone=False, result__in=DECISIONS).annotate(resolution=words)
 
 

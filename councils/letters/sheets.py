@@ -23,6 +23,8 @@ from printing.sheets import Issued, Layout, Sheet, Values, register
 _PLACES = {"addressee": "宛名", "title": "件名", "consultation": "諮問番号", "citation": "諮問書の日付と文書番号"}
 # A board that is addressed without its chair takes 御中.
 _BOARD_AS_PERSON = re.compile(r"((?:委員会|議会|審査会)\s*)様\Z")
+# A layout that was stored before these sections existed lacks them.
+_LATER_HEADINGS = {"opinion": "付帯意見"}
 _PART_LABELS = {
     "subject": "件名",
     "notes": "記書きの見出し",
@@ -61,6 +63,7 @@ def context(values: Values, layout: Layout, baseline: object = None) -> dict[str
     cited_lead = phrases.get("cited_lead", "").format(**places)
     if places["citation"] and cited_lead:
         lead = cited_lead
+    headings = _LATER_HEADINGS | layout["wording"]["headings"]
     filled = [name for name in _sections_of(layout) if values.get(name, "").strip()]
     return {
         **values,
@@ -77,7 +80,7 @@ def context(values: Values, layout: Layout, baseline: object = None) -> dict[str
         "notes": phrases["notes"],
         "sections": [
             {
-                "heading": f"{fullwidth(number)}　{layout['wording']['headings'][name]}",
+                "heading": f"{fullwidth(number)}　{headings[name]}",
                 "pieces": pieces(clean(values[name])),
             }
             for number, name in enumerate(filled, 1)

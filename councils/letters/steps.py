@@ -9,7 +9,7 @@ from django.urls import reverse
 from common.publication import pending_note
 from common.wareki import format_date
 from councils.agenda.agenda import Line
-from councils.letters import obstacles, queries
+from councils.letters import drafting, obstacles, queries
 from councils.letters.services.drafts import DRAFT_ACTIONS
 from councils.models import CouncilLetter, LetterKind, MeetingStatus
 from dispatches import kinds
@@ -59,12 +59,19 @@ def _writing(letter: CouncilLetter) -> Step:
     if changes := Standing.of(kinds.get(letter.PAPER_KIND), letter).changes:
         return replace(step, note=f"{summary(changes)}「{REFRESH}」を押してください。")
     if obstacle := obstacles.unfinished_text(letter):
-        return replace(step, note=obstacle, button=Button("未記入の箇所を入力", _url("edit_council_letter", letter)))
+        return replace(step, note=obstacle, button=_way_to_finish(letter))
     for upload in flagged([letter.upload]):
         if upload.inspection.is_held:
             button = Button("検査の結果を確認", f"{upload.url}?next={letter.get_absolute_url()}")
             return replace(step, note=upload.summary, button=button)
     return replace(step, done=True)
+
+
+def _way_to_finish(letter: CouncilLetter) -> Button:
+    if obstacles.needs_ground(letter):
+        item = drafting.source_item(letter) or letter.item
+        return Button("根拠を選択", reverse("choose_ground", args=[item.pk]))
+    return Button("未記入の箇所を入力", _url("edit_council_letter", letter))
 
 
 def _confirmation(letter: CouncilLetter, *, is_next: bool) -> Step:

@@ -77,9 +77,9 @@ class DraftConsultationLetterView(MeetingPartMixin, MeetingFormView):
     queryset = AgendaItem.objects.select_related("meeting__body", "consultation")
     form_class = forms.DraftForm
     heading = "諮問書の作成"
-    explanation = "「{object}」の件名、諮問番号、根拠および担当課が、下書きに入ります。"
+    explanation = "「{object}」の件名、諮問番号および担当課が、下書きに入ります。"
     submit_label = "下書き作成"
-    success_message = "下書きを作成しました。内容を確認して、保存してください。"
+    success_message = "下書きを作成しました。内容を確認してください。"
 
     @cached_property
     def warning(self) -> str:
@@ -88,19 +88,28 @@ class DraftConsultationLetterView(MeetingPartMixin, MeetingFormView):
     def form_options(self) -> dict[str, object]:
         return {"kind": self.kind, "organ": drafting.proposed_organ(self.object), "day": self.today}
 
+    def get_form(self, form_class: type[BaseForm] | None = None) -> BaseForm:
+        """One press on the meeting's page takes the 実施機関 that the agenda gives."""
+        form: BaseForm = super().get_form(form_class)
+        if "as_proposed" in self.request.POST:
+            form.fields["organ"].disabled = True
+        return form
+
     def perform(self, form: forms.DraftForm) -> CouncilLetter:
         return drafts.draft_council_letter(
             self.object, kind=self.kind, on=self.today, actor=self.user, **form.arguments()
         )
 
     def get_next_url(self, result: CouncilLetter) -> str:
+        if obstacles.needs_ground(result) and result.upload_id is None:
+            return reverse("choose_ground", args=[self.object.pk])
         return reverse("edit_council_letter", args=[result.pk])
 
 
 class DraftOpinionView(DraftConsultationLetterView):
     kind = LetterKind.OPINION
     heading = "答申書の作成"
-    explanation = "「{object}」の諮問事項、結果、付された条件および審議の経過が、下書きに入ります。"
+    explanation = "「{object}」の諮問事項、結果、条件、付帯意見および審議の経過が、下書きに入ります。"
 
 
 class LetterFormView(ServiceFormView):

@@ -144,7 +144,7 @@ class Distribution(OfMeeting, TrackedModel):
         MeetingPaper, models.PROTECT, null=True, blank=True, related_name="distributions", verbose_name="会議資料"
     )
     file = models.ForeignKey(StoredFile, models.PROTECT, related_name="+", verbose_name="配布したPDF")
-    distributed_on = models.DateField("配布日")
+    distributed_on = models.DateField("配布日", null=True, blank=True)  # null: made, and not sent yet
     pages = models.PositiveIntegerField("ページ数")
     note = models.CharField("注記", max_length=200, blank=True)
     # Of what a whole packet was printed from (councils.packet_contents); empty for one paper, and for older packets.

@@ -34,7 +34,13 @@ def register_work() -> None:
 
 
 def start(
-    meeting: Meeting, *, note: str, owner: User, paper: MeetingPaper | None = None, allow_missing: bool = False
+    meeting: Meeting,
+    *,
+    note: str,
+    owner: User,
+    paper: MeetingPaper | None = None,
+    allow_missing: bool = False,
+    is_sent: bool = True,
 ) -> Job:
     """配布の依頼: the packet, or one `paper` alone; `allow_missing`: 〓 stands for what the fonts lack.
 
@@ -47,6 +53,8 @@ def start(
         arguments["paper"] = paper.pk
     if allow_missing:
         arguments["allow_missing"] = True
+    if not is_sent:
+        arguments["is_sent"] = False
     title = f"{meeting}の{paper.label if paper else '資料一式'}"
     return jobs.start(KIND, title=title, owner=owner, arguments=arguments)
 
@@ -57,7 +65,14 @@ def latest_job(meeting: Meeting) -> Job | None:
 
 
 def work(
-    job: Job, progress: Progress, *, meeting: int, note: str, paper: int | None = None, allow_missing: bool = False
+    job: Job,
+    progress: Progress,
+    *,
+    meeting: int,
+    note: str,
+    paper: int | None = None,
+    allow_missing: bool = False,
+    is_sent: bool = True,
 ) -> None:
     """The job: what is laid before the meeting at this moment becomes a 配布. Raises PaperGone and as printing does."""
     row = Meeting.objects.select_related("body", "term").get(pk=meeting)
@@ -83,6 +98,7 @@ def work(
         content = print_paper(one, today, allow_missing)
         step(1, 1)
     with jobs.completing(job, progress):
-        made = distribute(row, content, paper=one, actor=job.owner, note=note, source_digest=source)
-        job.message = f"{made.pages:,}ページの{one.label if one else '資料一式'}を配布として保管しました。"
+        made = distribute(row, content, paper=one, actor=job.owner, note=note, source_digest=source, is_sent=is_sent)
+        done = "配布として保管" if is_sent else "作成"
+        job.message = f"{made.pages:,}ページの{one.label if one else '資料一式'}を{done}しました。"
         job.result_url = reverse("download_file", args=[made.file_id])

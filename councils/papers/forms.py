@@ -8,7 +8,7 @@ from django.utils import timezone
 from audits.models import AuditPaper
 from common.forms import WardForm
 from common.text import row_number
-from common.validators import text_up_to
+from common.validators import long_text, text_up_to
 from councils.agenda import matters
 from councils.agenda.forms import offer_matters
 from councils.keeping import MOST
@@ -17,7 +17,7 @@ from councils.models import AgendaItem, Meeting, MeetingAttachment, MeetingPaper
 from councils.models.papers import MAX_FREE_PAPER
 from files.services import content_of
 from incidents.models import Statement, StatementKind
-from web.forms import text_box, token_field
+from web.forms import RowForm, text_box, token_field
 
 _PDF = {"accept": ".pdf", "data-limit": MOST}
 
@@ -54,10 +54,10 @@ class PaperForm(WardForm):
 
     def __init__(self, *args: Any, paper: MeetingPaper, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
-        if paper.paper_id or paper.file_id:
+        if paper.paper_id or paper.file_id or paper.is_from_filing:
             for name in ("dated", "senders", "text"):
                 del self.fields[name]
-        if paper.paper_id:
+        if paper.paper_id or paper.is_from_filing:
             del self.fields["is_ready"]
         if not paper.file_id:
             del self.fields["file"]
@@ -73,6 +73,16 @@ class PaperForm(WardForm):
         given = {"is_ready": False, **self.cleaned_data}
         file = given.pop("file", None)
         return given | {"branch": given["branch"] or 0} | uploaded(file)
+
+
+class AdditionForm(RowForm):
+    addition = text_box(
+        "補足",
+        rows=10,
+        required=False,
+        validators=[long_text],
+        help_text="経緯など、記録票にないことを入力します。資料一式が確定するまで、変更できます。",
+    )
 
 
 class AddPaperForm(WardForm):

@@ -13,8 +13,9 @@ from councils.agenda.agenda import fullwidth
 from councils.amendments import sheets as amendment
 from councils.meetings.own_day import as_held
 from councils.members.naming import names_of
-from councils.models import Attendance, Meeting, MeetingAttachment, MeetingPaper
+from councils.models import AgendaItem, Attendance, Meeting, MeetingAttachment, MeetingPaper
 from councils.papers import sheets as meeting_paper
+from councils.papers.filing_summary import has_summary
 from councils.papers.packet_records import remaining_records
 from councils.papers.uploads import present_uploads, with_uploads
 from files.gate.queries import clean_keys
@@ -47,6 +48,8 @@ class _Run:
     )  # digest of an attachment → how the paper that has it is called
     layouts: dict[str, SheetLayout] = field(default_factory=dict)  # of the free papers: all of the meeting's day
     clean_files: set[int] = field(default_factory=set)
+    # The proposals whose changes are marked. A packet of an earlier release had no marks, and prints as it was.
+    marked: set[int | None] = field(default_factory=set)
 
 
 class UnprintablePaper(DomainError):
@@ -90,10 +93,11 @@ def _sections(meeting: Meeting, run: _Run) -> list[Section]:
     sections = [Section("次第", [_sheet_part(agenda.CODE, meeting, "次第", run)])]
     papers = papers_of(meeting)
     run.clean_files = clean_keys(present_uploads(with_uploads(papers)))
+    run.marked = _marked(papers)
     remaining = remaining_records(meeting, papers, run.today)
     sections += [_section(paper, run, remaining.after_paper.get(paper.pk, [])) for paper in papers]
     for name, line, records in remaining.alone:
-        parts = record_parts(records, run.today, run.allow_missing, render=run.render)
+        parts = _records(records, line.item, run)
         sections.append(Section(f"{name}　記録票　{line.item.title}", parts, f"{name}記録票"))
     return sections
 
@@ -104,7 +108,8 @@ def print_paper(paper: MeetingPaper, today: date, allow_missing: bool) -> bytes:
         papers = papers_of(held)
         paper = next((row for row in papers if row == paper), paper)  # with the relations of the meeting's day
         remaining = remaining_records(held, papers, today)
-        section = _section(paper, _Run(today, allow_missing), remaining.after_paper.get(paper.pk, []))
+        run = _Run(today, allow_missing, marked=_marked(papers))
+        section = _section(paper, run, remaining.after_paper.get(paper.pk, []))
     return bind([section], title=str(paper))
 
 
@@ -112,6 +117,7 @@ def papers_of(meeting: Meeting) -> list[MeetingPaper]:
     """The meeting's papers in the order of their numbers, with all that printing them asks for."""
     rows = meeting.papers.filter(is_removed=False).select_related(
         "item__consultation",
+        "item__proposal",
         "item__amendment__body",
         "meeting__body",
         "meeting__term",
@@ -139,6 +145,15 @@ def label_of(paper: MeetingPaper) -> str:
     return f"資料{meeting_paper.number_of(paper)}"
 
 
+def _marked(papers: list[MeetingPaper]) -> set[int | None]:
+    return {paper.item.proposal_id for paper in papers if paper.is_from_filing}
+
+
+def _records(records: list[RecordVersion], item: AgendaItem, run: _Run) -> list[Part]:
+    marks_changes = item.proposal_id in run.marked
+    return record_parts(records, run.today, run.allow_missing, render=run.render, marks_changes=marks_changes)
+
+
 def _name(member: Attendance) -> str:
     roster = [row.member for row in member.meeting.attendances.seated().select_related("appointment__member")]
     (name,) = names_of([member.member], among=roster)
@@ -163,7 +178,7 @@ def _section(paper: MeetingPaper, run: _Run, records: list[RecordVersion]) -> Se
                 pikepdf.open(BytesIO(part.pdf)).close()
     except pikepdf.PdfError as refusal:
         raise BrokenPaper(paper) from refusal
-    parts += record_parts(records, run.today, run.allow_missing, render=run.render)
+    parts += _records(records, paper.item, run)
     notes = [ON_DESK] if paper.on_desk else []
     if paper.is_requested or (paper.paper is None and not paper.is_ready):
         notes.append(DRAFT)
@@ -172,9 +187,18 @@ def _section(paper: MeetingPaper, run: _Run, records: list[RecordVersion]) -> Se
 
 def _own(paper: MeetingPaper, run: _Run) -> Iterator[Part]:
     if paper.paper is not None:
-        paper.paper.printed_number = label_of(paper)
+        if has_summary(paper):
+            yield _sheet_part(meeting_paper.CODE, paper, "案件の概要", run)
+        else:
+            paper.paper.printed_number = label_of(paper)
         yield from packet_parts(
-            paper.paper, run.today, run.allow_missing, printed=run.printed, words=words_of(paper), render=run.render
+            paper.paper,
+            run.today,
+            run.allow_missing,
+            printed=run.printed,
+            words=words_of(paper),
+            render=run.render,
+            marks_changes=paper.item.proposal_id in run.marked,
         )
     elif paper.item.amendment is not None and not paper.text and paper.file is None:
         paper.item.amendment.printed_number = label_of(paper)

@@ -6,12 +6,12 @@ from datetime import date
 
 from councils.agenda import agenda
 from councils.agenda.agenda import Line
-from councils.agenda.candidates import ROUTES
-from councils.models import BlockKind, Meeting, MeetingPaper
+from councils.models import AgendaItem, BlockKind, Meeting, MeetingPaper
 from printing import sheets
 from records.models import RecordVersion
 from records.papers.packet import records_of
 from records.papers.sheets import PAPER
+from records.states import Route
 
 
 @dataclass
@@ -25,11 +25,11 @@ class Remaining:
 def remaining_records(meeting: Meeting, papers: Sequence[MeetingPaper], today: date) -> Remaining:
     """Each record once: a proposal that is both consulted on and reported stands on the agenda twice."""
     lines = [(part, line) for part in agenda.read(meeting) for line in part.lines if line.item.proposal is not None]
-    routes = {(line.item.proposal_id, ROUTES.get(BlockKind(part.block.kind))) for part, line in lines}
+    routes = {(line.item.proposal_id, _route(line.item)) for _, line in lines}
     placed = {record for paper in papers for record in _brought_by(paper, today)}
     found = Remaining()
     for part, line in lines:
-        proposal, route = line.item.proposal, ROUTES.get(BlockKind(part.block.kind))
+        proposal, route = line.item.proposal, _route(line.item)
         records = [
             record
             for record in (proposal.records() if proposal else ())
@@ -37,11 +37,18 @@ def remaining_records(meeting: Meeting, papers: Sequence[MeetingPaper], today: d
         ]
         placed.update(records)
         if records and line.papers:
-            found.after_paper[max(line.papers, key=lambda paper: (paper.number, paper.branch)).pk] = records
+            last = max(line.papers, key=lambda paper: (paper.is_from_filing, paper.number, paper.branch))
+            found.after_paper[last.pk] = records
         elif records:
             name = line.consultation_mark.strip("【】") or f"{part.block.heading}{line.number}"
             found.alone.append((name, line, records))
     return found
+
+
+def _route(item: AgendaItem) -> Route | None:
+    if item.block.kind == BlockKind.OTHER:
+        return None
+    return Route.REPORT if item.reports_filing else Route.CONSULTATION
 
 
 def _brought_by(paper: MeetingPaper, today: date) -> list[RecordVersion]:

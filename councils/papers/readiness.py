@@ -153,7 +153,7 @@ def withdrawn_files(parts: Sequence[Part]) -> Iterator[Obstacle]:
             continue
         if proposal.status == Status.WITHDRAWN:
             yield _of_item("案件が取り下げられました", line, "remove_agenda_item")
-        elif proposal.status in {*SETTLED, Status.REJECTED}:
+        elif proposal.status in {*SETTLED, Status.REJECTED} and not line.item.point:
             words = f"案件の結果が既に記録されています（{proposal.get_status_display()}）"
             yield _of_item(words, line, "remove_agenda_item")
 

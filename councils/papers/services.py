@@ -126,13 +126,14 @@ def edit_paper(
     lock_meeting(row.meeting)
     row = locked(row, actor, "edit_meeting_paper", ["meeting", "item"])
     row.check_lock(lock)
-    if row.paper_id and (text or content is not None):
+    if (row.paper_id or row.is_from_filing) and (text or content is not None):
         raise PaperOfFile(row)
     row.number, row.branch, row.title, row.on_desk, row.is_ready = number, branch, title, on_desk, is_ready
     row.text, row.dated, row.senders = text, dated, senders
     row.file = _stored(file_name, content, actor) or row.file
+    row.is_ready = is_ready or row.is_generated
     row.full_clean()
-    if row.is_ready and not (row.paper_id or row.file_id or row.text.strip()):
+    if row.is_ready and not (row.paper_id or row.is_from_filing or row.file_id or row.text.strip()):
         raise ValidationError({"is_ready": "本文もPDFもない資料は、確定できません。先に本文を入力してください。"})
     return row.save_as(actor, action="edit_meeting_paper")
 
@@ -183,6 +184,7 @@ def distribute(
     paper: MeetingPaper | None = None,
     note: str = "",
     source_digest: str = "",
+    is_sent: bool = True,
 ) -> Distribution:
     """配布: what the members got, the PDF itself with its digest; `paper` None: the whole packet.
 
@@ -196,7 +198,7 @@ def distribute(
         meeting=meeting,
         paper=paper,
         file=files.store(name, content, actor=actor, purpose=PAPERS),
-        distributed_on=timezone.localdate(),
+        distributed_on=timezone.localdate() if is_sent else None,
         pages=pages_of(content),
         note=note,
         source_digest="" if paper else source_digest or contents_digest(meeting),

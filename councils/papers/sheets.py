@@ -3,8 +3,11 @@
 from collections.abc import Mapping
 from typing import Any
 
+from common.wareki import format_date
 from councils.agenda.agenda import fullwidth
 from councils.models import MeetingPaper
+from councils.papers.dates import in_paper_style
+from councils.papers.filing_summary import summary_text
 from printing.prose.cleaning import clean
 from printing.prose.setting import pieces
 from printing.sheets import Sheet, register
@@ -19,6 +22,14 @@ def number_of(paper: MeetingPaper) -> str:
 
 def values(paper: MeetingPaper) -> Mapping[str, Any]:
     """number, dated, senders, title and text, as printed."""
+    if paper.is_from_filing:
+        return {
+            "number": number_of(paper),
+            "dated": format_date(paper.meeting.held_on),
+            "senders": paper.item.presenter_names,
+            "title": paper.title,
+            "text": summary_text(paper),
+        }
     return {
         "number": number_of(paper),
         "dated": paper.dated,
@@ -34,7 +45,7 @@ def context(values: Mapping[str, Any], layout: Mapping[str, Any], baseline: obje
     return {
         "sheet": {"code": layout["code"], "title": layout["title"]},
         "number": layout["wording"]["phrases"]["label"].format(number=number) if number else "",
-        "dated": values.get("dated", ""),
+        "dated": in_paper_style(values.get("dated", "")),
         "senders": values.get("senders", ()),
         "title": values.get("title", ""),
         "pieces": pieces(clean(values.get("text", ""))),

@@ -4,6 +4,7 @@ from collections.abc import Sequence
 from datetime import date, time
 
 from common import fiscal_year
+from councils.agenda.lawful import GROUNDS
 from councils.agenda.services import agenda
 from councils.meetings.services import attendance, meetings, outcomes
 from councils.members.services import members
@@ -17,9 +18,11 @@ from councils.models import (
     Member,
     Office,
     Result,
+    Subject,
     Term,
 )
 from councils.papers import services as papers
+from councils.papers.filings import add_filing_papers
 from history.bulk import create_all_as, save_all_as
 from history.writing import SYSTEM
 from home.demo.scenario import ACTION, Scenario, letter, token
@@ -39,6 +42,7 @@ def load_council(scenario: Scenario, proposals: Sequence[Proposal]) -> None:
     term = _term(scenario)
     _held_meeting(scenario, term)
     _coming_meeting(scenario, term, proposals)
+    term.body.store_as(SYSTEM, action=ACTION, hears_activities_from=scenario.ago(90))
 
 
 def _end_known_term() -> None:
@@ -95,10 +99,10 @@ def _coming_meeting(scenario: Scenario, term: Term, proposals: Sequence[Proposal
     block = agenda.add_block(meeting, kind=BlockKind.CONSULTATION, actor=SYSTEM)
     presenter = scenario.departments["disclosure"].name
     item = agenda.add_item(block, title=f"{MARK}安全管理措置の基準の見直しについて", presenter=presenter, actor=SYSTEM)
-    agenda.give_number(item, actor=SYSTEM)
+    agenda.give_number(item, ground=GROUNDS[Subject.AUDIT], actor=SYSTEM)
     _add_paper(item, "書類の持出しと廃棄に関する基準の見直しについて、意見を求める。")
     for proposal in proposals:
-        agenda.put_on_agenda(meeting, proposal, kind=BlockKind.REPORT, actor=SYSTEM)
+        add_filing_papers(agenda.put_on_agenda(meeting, proposal, kind=BlockKind.REPORT, actor=SYSTEM), actor=SYSTEM)
     answered = attendance.call_members(meeting, actor=SYSTEM)[:-3]
     for row in answered:
         row.answer = Answer.ABSENT if row.position == 6 else Answer.COMING

@@ -3,6 +3,7 @@
 from organization.permissions import finals
 from organization.permissions.finals import Cause
 from organization.permissions.grants import EDITS, READS, STAFF, Grant, Rule, own, ward
+from organization.permissions.states import SCHEDULED
 from organization.roles import Role
 
 PREPARING = "preparing"
@@ -24,6 +25,7 @@ _READ = {role: Grant() for role in [*STAFF, Role.SYSTEM]}
 
 MEETINGS = {
     "view_meeting": Rule("会議の閲覧", _READ),
+    "meeting_results": Rule("会議の結果の閲覧", _READ),
     "meeting_list": Rule("会議の一覧", _READ),
     "create_meeting": Rule("会議の登録", keepers(), reverse="cancel_meeting"),
     "edit_meeting": Rule("会議の編集", keepers(*BEFORE, OPEN, CLOSED), only=EDITS),
@@ -102,6 +104,11 @@ AGENDA = {
     "number_consultation": Rule("諮問番号の付番", keepers(*BEFORE, OPEN), reverse="strike_out_consultation"),
     "strike_out_consultation": Rule("諮問番号の取消し", keepers(), needs_reason=True, reverse="number_consultation"),
     "correct_consultation_number": Rule("諮問番号の訂正", keepers(*BEFORE, OPEN), needs_reason=True, only=EDITS),
+    "consult_on_point": Rule("論点の諮問", keepers(*BEFORE, OPEN), reverse="withdraw_point"),
+    "withdraw_point": Rule(
+        "論点の諮問の取りやめ", keepers(*BEFORE, OPEN), needs_reason=True, reverse="consult_on_point"
+    ),
+    "choose_ground": Rule("諮問の根拠の選択", keepers(), only=EDITS),
     "view_agenda": Rule("次第の閲覧", _READ, only=READS),
     "print_agenda": Rule("次第の印刷", _READ, only=READS),
 }
@@ -114,12 +121,17 @@ MEETING_PAPERS = {
     "remove_meeting_paper": Rule("会議資料の削除", keepers(*BEFORE, OPEN), only=EDITS),
     "attach_to_paper": Rule("会議資料の添付", keepers(*BEFORE, OPEN), only=EDITS),
     "remove_paper_attachment": Rule("会議資料の添付の削除", keepers(*BEFORE, OPEN), only=EDITS),
+    # Its row is the proposal.
+    "add_to_paper": Rule(
+        "会議資料の補足", {Role.CLERK: own(SCHEDULED), Role.HEAD: own(SCHEDULED), **keepers(SCHEDULED)}, only=EDITS
+    ),
+    "record_distribution": Rule("会議資料の送付の登録", keepers(*BEFORE, OPEN, CLOSED), only=EDITS),
     "print_meeting_paper": Rule("会議資料の印刷", _READ),
     "print_packet": Rule("資料一式の印刷", _READ),
     "distribute_papers": Rule(
         "配布用の会議資料の作成",
         keepers(*BEFORE, OPEN, CLOSED),
-        final=Cause.ISSUED.because("作成したPDFは、作成日を配布日として記録に残ります。誤りは、再作成で改めます。"),
+        final=Cause.ISSUED.because("作成したPDFは保管されます。誤りは、再作成で改めます。"),
     ),
 }
 

@@ -18,6 +18,7 @@ from printing.prose.setting import pieces
 from records.models import Attachment, Paper, PaperAttachment, RecordVersion
 from records.papers.figures import for_print
 from records.papers.sheets import CHECKLIST, PAPER
+from records.proposals.presenting import baseline_of
 from records.sheets.kinds import KINDS, kind_of
 from records.states import Status
 
@@ -54,6 +55,7 @@ def packet_parts(
     printed: dict[str, str] | None = None,
     words: str = "",
     render: Render = pdf.render,
+    marks_changes: bool = False,
 ) -> list[Part]:
     """The parts of `print_packet`, each a PDF.
 
@@ -61,14 +63,20 @@ def packet_parts(
     stands there is not printed again, and what this paper prints is added under its own `words`.
     `render` makes the PDF of a fragment (a cache may stand in between). Raises as `print_packet` does.
     """
-    return _rendered(list(_parts(paper, today, {} if printed is None else printed, words)), allow_missing, render)
+    parts = _parts(paper, today, {} if printed is None else printed, words, marks_changes)
+    return _rendered(list(parts), allow_missing, render)
 
 
 def record_parts(
-    records: Iterable[RecordVersion], today: date, allow_missing: bool, *, render: Render = pdf.render
+    records: Iterable[RecordVersion],
+    today: date,
+    allow_missing: bool,
+    *,
+    render: Render = pdf.render,
+    marks_changes: bool = False,
 ) -> list[Part]:
     """The 記録票 alone, each a PDF. Raises MissingGlyphs, NoLayout."""
-    return _rendered([_record(record, today, "") for record in records], allow_missing, render)
+    return _rendered([_record(record, today, "", marks_changes) for record in records], allow_missing, render)
 
 
 def _rendered(found: Sequence[_Own | Part], allow_missing: bool, render: Render) -> list[Part]:
@@ -114,7 +122,9 @@ def _names(text: str, record: RecordVersion) -> bool:
     return bool(record.activity_name.strip()) and record.activity_name.strip() in text
 
 
-def _parts(paper: Paper, today: date, printed: dict[str, str], words: str) -> Iterator[_Own | Part]:
+def _parts(
+    paper: Paper, today: date, printed: dict[str, str], words: str, marks_changes: bool
+) -> Iterator[_Own | Part]:
     sheet = sheets.get(PAPER)
     layout = sheets.layout_for(sheet, paper, today=today)
     fragment = sheets.render_fragment(sheet, sheet.values(paper), layout)
@@ -124,7 +134,7 @@ def _parts(paper: Paper, today: date, printed: dict[str, str], words: str) -> It
     yield from _attached(paper, printed, words)
     records = records_of(paper, layout.wording)
     for number, record in enumerate(records, start=1):
-        yield _record(record, today, f"記録票{number}-" if len(records) > 1 else "記録票-")
+        yield _record(record, today, f"記録票{number}-" if len(records) > 1 else "記録票-", marks_changes)
 
 
 def _checklists(paper: Paper, today: date) -> Iterator[_Own]:
@@ -182,12 +192,13 @@ def _omission(omitted: Iterable[tuple[str, Attachment]]) -> _Own:
     return _Own("同一のため省略", render_to_string("records/_sheet_omitted.html", context), {}, "省略-")
 
 
-def _record(record: RecordVersion, today: date, prefix: str) -> _Own:
+def _record(record: RecordVersion, today: date, prefix: str, marks_changes: bool) -> _Own:
     sheet = sheets.get(kind_of(record).sheet_code)
     if sheet.complete is not None:
         sheet.complete([record], today)
     layout = sheets.layout_for(sheet, record, today=today)
     # What is laid before the council prints as it was then.
     mark = sheet.standing(record, today) if record.status == Status.WITHDRAWN else ""
-    fragment = sheets.render_fragment(sheet, sheet.values(record), layout, standing=mark)
+    baseline = baseline_of(record) if marks_changes and not record.is_end else None
+    fragment = sheets.render_fragment(sheet, sheet.values(record), layout, baseline, standing=mark)
     return _Own(f"{sheet.title}　{record}", fragment, {}, prefix)

@@ -8,17 +8,29 @@ from collections.abc import Callable
 from django.utils.safestring import SafeString
 
 from organization.models import User
-from records.models import Proposal
+from records.models import Proposal, RecordVersion
 
 # (who looks, the file) → lines of the page, empty where there is nothing to say
 Mention = Callable[[User, Proposal], SafeString]
 
+RecordMention = Callable[[User, RecordVersion], SafeString]
+
 _MENTIONS: dict[str, Mention] = {}
+_RECORD_MENTIONS: dict[str, RecordMention] = {}
 
 
 def register(mention: Mention) -> None:
     """Make a mention known; the same one registered again replaces itself."""
     _MENTIONS[f"{mention.__module__}.{mention.__qualname__}"] = mention
+
+
+def register_for_records(mention: RecordMention) -> None:
+    """Make known a note for the page of a record."""
+    _RECORD_MENTIONS[f"{mention.__module__}.{mention.__qualname__}"] = mention
+
+
+def shown_on_record(user: User, record: RecordVersion) -> list[SafeString]:
+    return [mention(user, record) for mention in _RECORD_MENTIONS.values()]
 
 
 def shown(user: User, proposal: Proposal) -> list[SafeString]:

@@ -2,17 +2,19 @@
 
 from django.utils import timezone
 
+from councils.agenda.lawful import GROUNDS, consults_on_files
 from councils.agenda.services.agenda import add_block, add_item, give_number
 from councils.letters.drafting import proposed_organ
 from councils.letters.services import drafts
 from councils.letters.services.issues import issue_council_letter
 from councils.letters.services.publication import publish_opinion
 from councils.meetings.services.outcomes import record_outcome
-from councils.models import BlockKind, LetterKind, Result
+from councils.models import BlockKind, LetterKind, Result, Subject
 from history.writing import SYSTEM
 from tests.councils.sittings import adjourned
 
 TITLE = "見本の指針の改定について"
+GROUND = GROUNDS[Subject.FREE]
 CONDITIONS = "1年後に運用の状況を報告すること。"
 
 
@@ -22,7 +24,8 @@ def by_system():
 
 def asked(meeting, **values):
     item = add_item(add_block(meeting, kind=BlockKind.CONSULTATION, actor=SYSTEM), title=TITLE, actor=SYSTEM, **values)
-    give_number(item, actor=SYSTEM)
+    under_the_act = not consults_on_files(meeting.body, meeting.held_on)
+    give_number(item, ground=GROUND if under_the_act else "", actor=SYSTEM)
     return item
 
 

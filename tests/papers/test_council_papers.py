@@ -100,12 +100,14 @@ MEETING = Fields(
 )
 ITEM = Fields(
     shown="title presenter is_public",
-    left_out={SECRETARIAT: "begun_at closed_ground carried_from"},
-    steers={"the title was drafted from it": "subject proposal amendment incident matter_kind matter_row"},
+    left_out={SECRETARIAT: "begun_at closed_ground carried_from matter_keys"},
+    steers={"the title was drafted from it": "subject proposal amendment incident matter_kind matter_row point"},
 )
 AGENDA = {
     "meeting": MEETING,
-    "body": Fields(shown="name", left_out={SECRETARIAT: "short_name kind office parent omits_letters"}),
+    "body": Fields(
+        shown="name", left_out={SECRETARIAT: "short_name kind office parent omits_letters hears_activities_from"}
+    ),
     "block": Fields(shown="heading", steers={"it says how items are counted": "kind"}),
     "item": ITEM,
     "consultation": Fields(
@@ -128,7 +130,10 @@ WRITTEN_NOTICE = NOTICE | {
 PAPER = Fields(
     shown="number branch title text dated senders",
     left_out={"the packet stamps it on the page": "is_ready on_desk", "the 次第 lists the paper there": "meeting item"},
-    steers={"it is bound in place of this sheet": "paper file"},
+    steers={
+        "it is bound in place of this sheet": "paper file",
+        "the proposal gives the text": "is_from_filing addition",
+    },
 )
 MINUTES = Fields(
     shown="title when place members ward_side observers",

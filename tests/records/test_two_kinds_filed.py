@@ -135,4 +135,4 @@ def test_the_second_review_has_the_reason_of_the_return_and_the_way_to_a_consult
     client.force_login(office)
     page = client.get(reverse("accept_proposal", args=[proposal.pk]))
     assert "点検は毎月に" in dict(page.context["submission"])["前回の差戻し"]
-    assert "諮問の議題" in page.text
+    assert "「論点を諮問する」" in page.text

@@ -15,6 +15,7 @@ from councils.agenda.changes import outdated_fields
 from councils.agenda.lawful import ground_of, require_lawful
 from councils.agenda.numbering import next_consultation_number, rule_of, series_of
 from councils.agenda.ordering import Order
+from councils.agenda.points import open_point
 from councils.letters.services.meeting_papers import join_papers
 from councils.meetings.locks import lock_meeting, locked_meeting
 from councils.models import (
@@ -148,6 +149,7 @@ def add_item(
     closed_ground: str = "",
     token: UUID | None = None,
     incident: Incident | None = None,
+    point: str = "",
 ) -> AgendaItem:
     """議題の追加, at the end of its block; the same `token` again gives the first one back.
 
@@ -166,6 +168,7 @@ def add_item(
         proposal=proposal,
         amendment=amendment,
         incident=incident,
+        point=point,
         is_public=is_public,
         closed_ground=closed_ground,
         token=token,
@@ -179,6 +182,7 @@ def put_on_agenda(
     """案件の付議: as 諮問 or 報告 (`kind`), into `block`, else the last one of the kind; a first one is made.
 
     A file with records of both routes may stand in a block of each; what can no longer be asked is reported.
+    One whose point is still open comes back as that 諮問.
     Raises OnlyReported, NothingToBring, AlreadyOnAgenda.
     """
     rules.require(actor, "put_on_agenda", meeting)
@@ -191,10 +195,12 @@ def put_on_agenda(
         raise NothingToBring(proposal, kind)
     if (there := standing(kind).filter(proposal=proposal).select_related("meeting__body").first()) is not None:
         raise AlreadyOnAgenda(there)
-    block = block or meeting.blocks.filter(kind=kind, is_removed=False).last()
-    block = block or add_block(meeting, kind=kind, actor=actor)
-    if block.kind != kind:
+    if block is not None and block.kind != kind:
         raise Misplaced(proposal.title, block.kind)
+    asked = open_point(meeting, proposal) if kind == BlockKind.REPORT else None
+    if asked is not None:
+        block = _last_block(meeting, BlockKind.CONSULTATION, actor)
+    block = block or _last_block(meeting, kind, actor)
     item = _add_item(
         block,
         actor,
@@ -203,7 +209,10 @@ def put_on_agenda(
         subject=subject_of(proposal, kind),
         presenter=proposal.department.name,
         proposal=proposal,
+        point=asked.point if asked else "",
+        consultation=asked.consultation if asked else None,
     )
+    join_papers(item, actor=actor)
     if proposal.status == Status.ACCEPTED:
         schedule_proposal(proposal, actor=actor)
     return item
@@ -323,14 +332,16 @@ def give_number(item: AgendaItem, *, actor: Actor, number: int | None = None, gr
     """諮問番号: given once, within what the body's rule counts in; `number`, else the next one.
 
     A 諮問 that goes on at a later meeting keeps its number. `ground`: why the law lets it be asked, from 2023-04-01 on
-    (else that of its subject). Raises HasItsNumber, ValidationError for a number in use.
+    (else `choose_ground` follows). Raises HasItsNumber, ValidationError for a number in use.
     """
     meeting = item.meeting
     rules.require(actor, "number_consultation", meeting)
     if item.consultation is not None:
         return item.consultation
-    require_lawful(meeting, item.title, item.subject)
-    earlier = Consultation.objects.filter(proposal=item.proposal).first() if item.proposal else None
+    require_lawful(meeting, item.title, item.subject, item.point)
+    earlier = None
+    if item.proposal and not item.point:
+        earlier = Consultation.objects.filter(proposal=item.proposal).first()
     if earlier is not None and number not in (None, earlier.number):
         raise HasItsNumber(item, earlier)
     consultation = earlier or _new_consultation(item, number, ground or ground_of(meeting, item.subject), actor)
@@ -359,11 +370,24 @@ def correct_consultation_number(item: AgendaItem, *, number: int, reason: str, a
 
 def fits(item: AgendaItem, kind: str) -> bool:
     """Whether the item may stand in a block of `kind`: a file where it was put, a 諮問 among 諮問, reports outside."""
-    if item.consultation_id:
+    if item.consultation_id or item.point:
         return kind == BlockKind.CONSULTATION
     if item.subject == Subject.PROPOSAL and item.proposal_id:
         return kind == item.block.kind
     return kind != BlockKind.CONSULTATION or item.subject not in REPORTS_ONLY
+
+
+def move_to_kind(item: AgendaItem, kind: str, *, actor: Actor, action: str, reason: str = "") -> None:
+    """Store the item behind the last one of that kind. A block that it leaves empty goes, or it would be printed."""
+    left = item.block
+    block = _last_block(item.meeting, kind, actor)
+    item.store_as(actor, action=action, reason=reason, block=block, position=_behind(block.items.all()))
+    if not left.items.filter(is_removed=False).exists():
+        remove_block(left, actor=actor)
+
+
+def _last_block(meeting: Meeting, kind: str, actor: Actor) -> AgendaBlock:
+    return meeting.blocks.filter(kind=kind, is_removed=False).last() or add_block(meeting, kind=kind, actor=actor)
 
 
 def _put(item: AgendaItem, block: AgendaBlock, place: int, actor: Actor) -> None:
@@ -379,7 +403,7 @@ def _add_item(block: AgendaBlock, actor: Actor, action: str, **values: object) -
     if not fits(item, block.kind):
         raise Misplaced(item.title, block.kind)
     if block.kind == BlockKind.CONSULTATION:
-        require_lawful(block.meeting, item.title, item.subject)
+        require_lawful(block.meeting, item.title, item.subject, item.point)
     return item.store_as(actor, action=action)
 
 
@@ -391,8 +415,8 @@ def _new_consultation(item: AgendaItem, number: int | None, ground: str, actor: 
         body=meeting.body,
         series=series,
         number=number or next_consultation_number(meeting.body, series),
-        proposal=item.proposal,
-        title=item.title,
+        proposal=None if item.point else item.proposal,  # a point's items tie it to the proposal
+        title=item.asked_title,
         given_on=timezone.localdate(),
         ground=ground,
     )

@@ -1,5 +1,6 @@
 """持越し: typed items that were put off, or whose meeting was cancelled. A proposal or a matter is offered again."""
 
+from collections.abc import Collection
 from datetime import date
 
 from django.db import transaction
@@ -11,18 +12,22 @@ from councils.agenda.services.agenda import add_block, add_item
 from councils.letters.services.meeting_papers import join_papers, letter_papers
 from councils.meetings.locks import locked_meeting
 from councils.models import AgendaItem, Meeting, MeetingStatus, Result
+from councils.papers.filings import add_filing_papers
 from councils.papers.services import add_paper, attach
 from files.services import content_of
 from history.writing import Actor
+from records.states import SETTLED
 
-_COPIED = ("title", "subject", "presenter", "amendment", "incident", "is_public", "closed_ground")
+_COPIED = ("title", "subject", "presenter", "amendment", "incident", "is_public", "closed_ground", "proposal", "point")
 _PUT_OFF = Q(is_removed=False, outcome__result=Result.CONTINUED, outcome__is_undone=False)
 _CANCELLED = Q(meeting__status=MeetingStatus.CANCELLED)
 
 
 def unfinished() -> QuerySet[AgendaItem]:
     """Also those that were taken up or removed on purpose. If a copy's meeting is cancelled, its original waits."""
-    return AgendaItem.objects.filter(_PUT_OFF | Q(is_removed=True, carried_from=None), proposal=None, matter_kind="")
+    # A point comes back with its proposal while that waits, and alone once it has been reported.
+    is_alone = Q(proposal=None) | (~Q(point="") & Q(proposal__status__in=SETTLED))
+    return AgendaItem.objects.filter(_PUT_OFF | Q(is_removed=True, carried_from=None), is_alone, matter_kind="")
 
 
 def _dropped() -> Q:
@@ -52,12 +57,15 @@ def carried_over(meeting: Meeting) -> QuerySet[AgendaItem]:
 
 
 @transaction.atomic
-def add_carried_items(meeting: Meeting, *, actor: Actor) -> list[AgendaItem]:
-    """Put them on the agenda with their papers; a 諮問 keeps its number."""
+def add_carried_items(meeting: Meeting, *, actor: Actor, only: Collection[int] | None = None) -> list[AgendaItem]:
+    """Put them, or `only` those with these keys, on the agenda with their papers; a 諮問 keeps its number."""
     action = "add_carried_items"
     meeting = locked_meeting(meeting, actor, action)
     added = []
-    for source in carried_over(meeting).select_related("block"):
+    sources = carried_over(meeting).select_related("block")
+    if only is not None:
+        sources = sources.filter(pk__in=only)
+    for source in sources:
         old = source.carried_to.filter(_CANCELLED).order_by("pk").last() or source  # as it was last prepared
         block = meeting.blocks.filter(kind=old.block.kind, is_removed=False).last()
         block = block or add_block(meeting, kind=old.block.kind, actor=actor)
@@ -65,13 +73,14 @@ def add_carried_items(meeting: Meeting, *, actor: Actor) -> list[AgendaItem]:
         item.carried_from, item.consultation = source, old.consultation
         added.append(item.store_as(actor, action=action))
         join_papers(item, actor=actor)
+        add_filing_papers(item, actor=actor)
         _copy_papers(old, item, actor)
     return added
 
 
 def _copy_papers(old: AgendaItem, item: AgendaItem, actor: Actor) -> None:
     """As drafts, because they were written for another day."""
-    for paper in old.papers.exclude(pk__in=letter_papers(old)):
+    for paper in old.papers.filter(paper=None, is_from_filing=False).exclude(pk__in=letter_papers(old)):
         if paper.is_removed and paper.history.latest("history_id").action != "remove_agenda_item":
             continue
         values = {name: getattr(paper, name) for name in ("title", "text", "dated", "senders", "on_desk")}

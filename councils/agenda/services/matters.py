@@ -41,7 +41,7 @@ def bring_matter(
     item = add_item(block, actor=actor, subject=matter.subject, **matter.item() | (typed or {}))
     link = {"matter_kind": matter.code, "matter_row": matter.row.pk}
     earlier = Consultation.objects.filter(body=meeting.body, items__in=AgendaItem.objects.filter(**link)).first()
-    item.store_as(actor, action="add_agenda_item", consultation=earlier, **link)
+    item.store_as(actor, action="add_agenda_item", consultation=earlier, matter_keys=matter.keys, **link)
     if block.kind == BlockKind.CONSULTATION:
         give_number(item, actor=actor)
         join_papers(item, actor=actor)

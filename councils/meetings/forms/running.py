@@ -80,6 +80,7 @@ class SettleForm(ItemsForm):
         widget=forms.TextInput(attrs={"list": "phrases"}),
     )
     conditions = text_box("付された条件", rows=2, required=False)
+    opinion = text_box("付帯意見", rows=2, required=False, help_text="条件としない意見です。")
     dissent = text_box("反対の意見", rows=2, required=False)
     optional_notes = {
         "method": "答申のときは必須",
@@ -142,7 +143,9 @@ class SettleForm(ItemsForm):
     @property
     def folded_fields(self) -> list[forms.BoundField]:
         """What most results lack."""
-        names = ("phrase", "conditions", "dissent", "taken_at") if self.has_votes else ("conditions", "taken_at")
+        names = ["conditions", "opinion", "taken_at"]
+        if self.has_votes:
+            names = ["phrase", "conditions", "opinion", "dissent", "taken_at"]
         return [self[name] for name in names if name in self.fields]
 
     @property

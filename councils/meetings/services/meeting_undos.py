@@ -4,7 +4,7 @@ from typing import Any
 
 from django.db import transaction
 
-from councils.agenda.candidates import ROUTES, standing, waiting
+from councils.agenda.candidates import standing, waiting
 from councils.agenda.matters import open_items
 from councils.meetings import notifications
 from councils.meetings.locks import locked_meeting
@@ -125,7 +125,7 @@ def _can_return(item: AgendaItem, cancelled: Any) -> bool:
         is_taken = source.carried_to.filter(is_removed=False).exists()
         put_off = Outcome.objects.filter(item=source, is_undone=False, result=Result.CONTINUED)
         return not is_taken and (source.is_removed or put_off.exists())
-    kind = item.block.kind if item.block.kind in ROUTES else BlockKind.REPORT
+    kind = BlockKind.REPORT if item.reports_filing else BlockKind.CONSULTATION
     if item.proposal is None:
         elsewhere = open_items(item.matter_kind, item.matter_row) if item.matter_row else item.carried_to.all()
         return not elsewhere.filter(is_removed=False).exists()

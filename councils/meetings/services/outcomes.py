@@ -7,6 +7,7 @@ from django.db import transaction
 from django.utils import timezone
 
 from common.wareki import format_date
+from councils.agenda.services import point_results
 from councils.agenda.services.agenda import remove_agenda_item
 from councils.letters.queries import DECISIONS, RECENT, has_letters
 from councils.meetings.notifications import tell_secretariat
@@ -205,6 +206,7 @@ def record_outcome(
     decided_on: date | None = None,
     at: time | None = None,
     settled_before: bool = False,
+    opinion: str = "",
 ) -> Outcome:
     """結果: written down, and the 案件 decided, reported, refused or put off, with the date and number in its 記録票.
 
@@ -219,7 +221,9 @@ def record_outcome(
     day = decided_on or meeting.held_on
     if timezone.localdate() < meeting.held_on or day < meeting.held_on:
         raise NotYetHeld(meeting)
-    kind = BlockKind.REPORT if item.proposal_id and route_of(item) == Route.REPORT else BlockKind(item.block.kind)
+    kind = BlockKind(item.block.kind)
+    if item.proposal_id and item.reports_filing and not item.point:
+        kind = BlockKind.REPORT
     if result not in FITTING[kind]:
         raise ResultDoesNotFit(item, result)
     if has_outcome(item):
@@ -228,6 +232,8 @@ def record_outcome(
         raise VoteDoesNotFit(
             "付された条件は、結果が「条件付承認」または「報告（了承）」の場合に限り入力できます。結果を選択し直してください。"
         )
+    if opinion.strip() and result in NO_DECISION:
+        raise VoteDoesNotFit("付帯意見は、継続審議または取下げには入力できません。結果を選択し直してください。")
     if vote is not None:
         _require_fitting(vote, result)
         moment = vote.taken_at
@@ -241,6 +247,8 @@ def record_outcome(
         result=result,
         phrase=phrase or (CARRIED if is_carried else Result(result).label),
         conditions=conditions,
+        opinion=opinion.strip(),
+        vote=vote,
         decided_on=day,
     )
     by_clock = at is None and moment is not None and clock_of(meeting) is not None
@@ -275,6 +283,7 @@ def settle_items(
     phrase: str = "",
     conditions: str = "",
     dissent: str = "",
+    opinion: str = "",
 ) -> list[Outcome]:
     """一括の採決: one vote and the same outcome for several items (諮問第9号および第10号); all of them or none.
 
@@ -306,6 +315,7 @@ def settle_items(
             vote=vote,
             conditions=conditions,
             dissent=dissent,
+            opinion=opinion,
             at=taken_at,
             actor=actor,
         )
@@ -330,12 +340,13 @@ def undo_outcome(outcome: Outcome, *, reason: str, actor: Actor) -> Outcome:
 def take_back(outcome: Outcome, *, actor: Actor, action: str, reason: str) -> None:
     """Undo an outcome and what it means for its proposal; part of a step that has asked the table."""
     proposal, route = outcome.item.proposal, route_of(outcome.item)
+    has_settled = outcome.moved_file if outcome.item.point else outcome.result not in NO_DECISION
     if outcome.result in NO_DECISION:
         _call_back(outcome, actor, reason)
     revoke(outcome, actor=actor, action=action, reason=reason)
     if proposal is None:
         return
-    if outcome.result not in NO_DECISION and _has(proposal, route, RESULTS):
+    if has_settled and _has(proposal, route, RESULTS):
         undo_decision(proposal, route=route, reason=reason, actor=actor)
         return
     align(proposal, actor=actor, action=action, reason=reason)
@@ -346,7 +357,7 @@ def take_back(outcome: Outcome, *, actor: Actor, action: str, reason: str) -> No
 def _call_back(outcome: Outcome, actor: Actor, reason: str) -> None:
     """A proposal that was put off leaves the agenda that has taken it since. Raises MovedOn if it went further."""
     item, route = outcome.item, route_of(outcome.item)
-    was_waiting = outcome.moved_file or written_by(outcome) == "undo_acceptance"
+    was_waiting = (outcome.moved_file and not item.point) or written_by(outcome) == "undo_acceptance"
     if item.carried_to.filter(is_removed=False).exists() or (was_waiting and not _has(item.proposal, route, WAITING)):
         raise MovedOn(item)
     others = item.proposal.agenda_items.filter(is_removed=False).exclude(pk=item.pk) if item.proposal else ()
@@ -443,10 +454,12 @@ def _settle(draft: Outcome, actor: Actor, action: str, *, settled_before: bool =
     """Carry the unsaved outcome out on its proposal, and store it."""
     item = draft.item
     moved_file = _carry_out(draft, actor, settled_before=settled_before)
-    values = {name: getattr(draft, name) for name in ("result", "phrase", "conditions", "decided_on")}
+    values = {name: getattr(draft, name) for name in ("result", "phrase", "conditions", "opinion", "decided_on")}
     outcome = write_outcome(item, moved_file=moved_file, actor=actor, action=action, **values, **more)
     if item.proposal is not None:
         align(item.proposal, actor=actor, action=action, reason=outcome.phrase)
+        if outcome.opinion:
+            tell_department(item.proposal, f"に、{item.meeting}で意見が付されました：{outcome.opinion}", actor=actor)
     return outcome
 
 
@@ -458,6 +471,8 @@ def _carry_out(outcome: Outcome, actor: Actor, *, settled_before: bool) -> bool:
     if item.proposal is None:
         return False
     proposal = lock_proposal(item.proposal)
+    if item.point:
+        return point_results.follow_result(outcome, proposal, actor)
     if result == Result.WITHDRAWN:
         if _has(proposal, route, [*WAITING, *RESULTS]):
             raise NotWithdrawn(proposal)

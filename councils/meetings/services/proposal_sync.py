@@ -6,6 +6,7 @@ from typing import Any
 from django.db.models import Max, QuerySet
 
 from councils.agenda import matters
+from councils.agenda.services import point_results
 from councils.agenda.services.agenda import remove_agenda_item
 from councils.meetings import notifications
 from councils.models import AgendaItem, BlockKind, MeetingStatus, Outcome, Result
@@ -19,7 +20,7 @@ from records.states import Route
 
 _BLANK: dict[str, Any] = {
     "vote": None, "taken_at": None, "by_clock": False, "conditions": "", "dissent": "", "moved_file": False,
-    "is_undone": False, "undone_reason": "",
+    "is_undone": False, "undone_reason": "", "opinion": "",
 }  # fmt: skip
 
 
@@ -32,12 +33,14 @@ def connect_signals() -> None:
 
 def route_of(item: AgendaItem) -> Route:
     """Which records of its proposal an item is about."""
-    return Route.CONSULTATION if item.block.kind == BlockKind.CONSULTATION else Route.REPORT
+    return Route.REPORT if item.reports_filing else Route.CONSULTATION
 
 
 def align(proposal: Proposal, *, actor: Actor, action: str, reason: str = "") -> None:
     """It is 付議 while an item of it has no outcome, and put off as of its last 継続審議."""
-    put_off = _outcomes(proposal).filter(result=Result.CONTINUED, item__block__kind=BlockKind.CONSULTATION)
+    put_off = _outcomes(proposal).filter(
+        result=Result.CONTINUED, item__block__kind=BlockKind.CONSULTATION, item__point=""
+    )
     follow_agenda(
         lock_proposal(proposal),
         is_listed=_open_items(proposal).exists(),
@@ -61,6 +64,7 @@ def revoke(outcome: Outcome, *, actor: Actor, action: str, reason: str) -> None:
     """The item is open again; the vote goes with the last outcome that rests on it."""
     outcome.store_as(actor, action=action, reason=reason, is_undone=True, undone_reason=reason)
     matters.follow(outcome, actor)
+    point_results.follow_undo(outcome, actor=actor, action=action, reason=reason)
     vote = outcome.vote
     if vote is not None and not vote.outcomes.filter(is_undone=False).exists():
         vote.is_removed = True
@@ -75,8 +79,9 @@ def written_by(outcome: Outcome) -> str:
 def _result_undone(
     proposal: Proposal, routes: Collection[Route], actor: Actor, action: str, reason: str, **kwargs: Any
 ) -> None:
-    for outcome in _outcomes(proposal).exclude(result__in=NO_DECISION):
-        if route_of(outcome.item) in routes:
+    for outcome in _outcomes(proposal):
+        has_settled = outcome.moved_file if outcome.item.point else outcome.result not in NO_DECISION
+        if has_settled and route_of(outcome.item) in routes:
             revoke(outcome, actor=actor, action=action, reason=reason)
             notifications.tell_secretariat(outcome.item, "の結果が、案件のページで取り消されました。", actor)
     align(proposal, actor=actor, action=action, reason=reason)

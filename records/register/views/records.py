@@ -26,6 +26,7 @@ from records.contracts.services.supervision import is_supervised
 from records.importing.services.completing import missing_labels
 from records.misfits import ChangedFacts
 from records.models import OutsourcingVersion, RecordVersion
+from records.proposals import mentions
 from records.proposals.late_filings import late_filing
 from records.proposals.presenting import print_changes, row_tables, sheet_fragment
 from records.proposals.progress import editor_url
@@ -92,6 +93,7 @@ def view_record(request: HttpRequest, kind: RecordKind, pk: int) -> HttpResponse
         "refresh_url": reverse("refresh_record", args=[kind, record.pk]) if may_refresh else "",
         "remarks": remarks(record),
         "conditions": [(*one, rules.may_on(request.user, "view_proposal", one[0])) for one in conditions_on(record)],
+        "mentions": mentions.shown_on_record(request.user, record),
         "story": history,
         "errata": errata(entries, kind.box_labels),
         "late": late_filing(record.proposal, [record]),

@@ -1,0 +1,125 @@
+"""Offers a body the 業務 that were registered, changed or abolished and that it has not been told of."""
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+from datetime import date
+
+from django.db.models import Q, QuerySet
+
+from common.wareki import format_date
+from councils.agenda.agenda import fullwidth
+from councils.agenda.matters import Matter, open_items
+from councils.models import AgendaItem, Body, Meeting, MeetingStatus
+from councils.models.votes import NO_DECISION
+from history.errors import DomainError
+from printing.prose.cleaning import BAR
+from registry.models import ActivityStatus, ActivityVersion
+
+_HEADINGS = {"new": "登録", "changed": "変更", "abolished": "廃止"}
+
+
+@dataclass(frozen=True)
+class ActivityEvent:
+    kind: str
+    day: date
+    version: ActivityVersion
+
+    @property
+    def key(self) -> str:
+        """It does not name the version, which a later change may replace with a copy."""
+        return f"{self.kind}:{self.version.activity_id}:{self.day.isoformat()}"
+
+
+def events_between(first: date, last: date) -> list[ActivityEvent]:
+    """Return them as the yearly report counts them: neither a 組織改正 nor a 移行 is one."""
+    days = (first, last)
+    began = Q(valid_from__range=days, moved=False, is_migrated=False)
+    versions = ActivityVersion.objects.filter(began | Q(abolished_on__range=days), status=ActivityStatus.REGISTERED)
+    events = []
+    for version in versions.select_related("activity", "department").order_by("pk"):
+        is_filed = not version.moved and not version.is_migrated
+        if is_filed and version.valid_from and first <= version.valid_from <= last:
+            events.append(ActivityEvent("changed" if version.replaces_id else "new", version.valid_from, version))
+        if version.abolished_on and first <= version.abolished_on <= last:
+            events.append(ActivityEvent("abolished", version.abolished_on, version))
+    return sorted(events, key=lambda event: event.day)
+
+
+class ActivityReport(Matter):
+    """Its row is the body. The item stores which events it lists, so one that is entered late is reported next."""
+
+    code = "activities"
+    page = "activity_list"
+    is_paper = False
+
+    def __init__(self, row: Body, events: Sequence[ActivityEvent] = (), day: date = date.min) -> None:
+        super().__init__(row)
+        self.events = events
+        self.day = day
+
+    def __str__(self) -> str:
+        return f"業務の登録・変更・廃止（{self.row.short_name}に未報告の{len(self.events)}件）"
+
+    @classmethod
+    def rows(cls, day: date) -> QuerySet[Body]:
+        return Body.objects.filter(hears_activities_from__lte=day)
+
+    @classmethod
+    def offered(cls, day: date, *, also_listed: bool) -> list[Matter]:
+        found: list[Matter] = []
+        for body in cls.rows(day):
+            if not also_listed and open_items(cls.code, body.pk).exists():
+                continue
+            reported = cls._reported(body)
+            events = events_between(body.hears_activities_from or day, day)
+            unreported = [event for event in events if event.key not in reported]
+            if unreported:
+                found.append(cls(body, unreported, day))
+        return found
+
+    @classmethod
+    def _reported(cls, body: Body) -> set[str]:
+        items = AgendaItem.objects.filter(matter_kind=cls.code, matter_row=body.pk, outcome__is_undone=False)
+        items = items.exclude(outcome__result__in=NO_DECISION).exclude(meeting__status=MeetingStatus.CANCELLED)
+        return {key for keys in items.values_list("matter_keys", flat=True) for key in keys}
+
+    @property
+    def keys(self) -> list[str]:
+        return [event.key for event in self.events]
+
+    @property
+    def since(self) -> date:
+        return self.events[0].day
+
+    def is_for(self, meeting: Meeting) -> bool:
+        return bool(meeting.body_id == self.row.pk)
+
+    def require_fitting(self, meeting: Meeting) -> None:
+        if not self.is_for(meeting):
+            raise DomainError(f"この報告は、{self.row.short_name}の会議に追加してください。")
+
+    def item(self) -> dict[str, object]:
+        return super().item() | {"title": "業務の登録・変更・廃止について"}
+
+    def pdf(self, day: date) -> None:
+        return None
+
+    @property
+    def text(self) -> str:  # type: ignore[override]
+        lines = [f"{format_date(self.day)}までに登録、変更または廃止した業務で未報告のものは、つぎのとおりです。"]
+        for number, (kind, heading) in enumerate(_HEADINGS.items(), 1):
+            events = [event for event in self.events if event.kind == kind]
+            lines.append(f"{fullwidth(number)}　{heading}（{len(events)}件）")
+            if events:
+                lines.append(BAR.join(["業務登録番号", "業務の名称", "所管課", f"{heading}の日"]))
+                lines += [_table_row(event) for event in events]
+            else:
+                lines.append("なし")
+        return "\n".join(lines)
+
+
+def _table_row(event: ActivityEvent) -> str:
+    version = event.version
+    # A row whose first cell is empty would go on in the row above.
+    cells = [version.activity.number or "番号なし", version.name, version.department.name, format_date(event.day)]
+    return BAR.join(" ".join(cell.replace(BAR, "／").split()) for cell in cells)

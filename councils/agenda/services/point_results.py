@@ -1,0 +1,39 @@
+"""Carries the result of a 諮問 on a point to its proposal, which is reported whatever the result is."""
+
+from councils.letters.queries import DECISIONS
+from councils.models import Outcome, Result
+from history.writing import Actor
+from records.models import Proposal
+from records.proposals.services import points
+from records.proposals.services.settling import open_records, report_proposal
+from records.proposals.services.telling import tell_department
+from records.states import Route
+
+
+def was_heard(outcome: Outcome) -> bool:
+    """Say whether the council dealt with the item. One that was put off without being put to it waits as a whole."""
+    return outcome.result != Result.CONTINUED or outcome.vote is not None
+
+
+def follow_result(outcome: Outcome, proposal: Proposal, actor: Actor) -> bool:
+    """Return whether this result has reported the locked proposal; an earlier meeting may have heard it already."""
+    item = outcome.item
+    is_reported = was_heard(outcome) and bool(open_records(proposal.records(), Route.REPORT))
+    if is_reported:
+        report_proposal(proposal, on=outcome.decided_on, actor=actor)
+    if outcome.result in DECISIONS and item.consultation is not None:
+        points.note_consultation(proposal, day=outcome.decided_on, number=item.consultation.number, actor=actor)
+    words = f"の{item.consultation or '諮問'}の結果：{outcome.result_words}。"
+    if outcome.conditions:
+        words += f"条件：{outcome.conditions}"
+    tell_department(proposal, words, actor=actor)
+    return is_reported
+
+
+def follow_undo(outcome: Outcome, *, actor: Actor, action: str, reason: str) -> None:
+    """Take the day and the number off the sheets again."""
+    item = outcome.item
+    if item.point and item.proposal is not None and item.consultation is not None:
+        points.clear_consultation(
+            item.proposal, number=item.consultation.number, actor=actor, action=action, reason=reason
+        )

@@ -1,0 +1,43 @@
+"""Shows the page on which a 課 adds to the paper that is made from its proposal."""
+
+from django.forms import BaseForm
+from django.utils.functional import cached_property
+
+from councils.models import MeetingPaper
+from councils.papers import filings
+from councils.papers.forms import AdditionForm
+from councils.papers.sheets import CODE
+from printing import sheets
+from records.models import Proposal
+from web.editing import ServiceFormView
+
+
+class AddToPaperView(ServiceFormView):
+    object: Proposal
+    queryset = Proposal.objects.all()
+    template_name = "councils/add_to_paper.html"
+    form_class = AdditionForm
+    service = filings.add_to_paper
+    heading = "会議資料の補足"
+    success_message = "{result.meeting}の{result.label}に、補足を保存しました。"
+
+    @cached_property
+    def paper(self) -> MeetingPaper | None:
+        return filings.open_papers(self.object).first()
+
+    def get_initial(self) -> dict[str, object]:
+        paper = filings.open_papers(self.object).first()
+        if paper is None:
+            return {"lock": 0}
+        return {"addition": paper.addition, "lock": paper.lock}
+
+    def page_context(self, form: BaseForm) -> dict[str, object]:
+        context: dict[str, object] = {
+            "paper": self.paper,
+            "obstacle": filings.obstacle_to_addition(self.paper, self.user),
+        }
+        if self.paper is not None:
+            sheet = sheets.get(CODE)
+            layout = sheets.layout_for(sheet, self.paper, today=self.today)
+            context["fragment"] = sheets.render_fragment(sheet, sheet.values(self.paper), layout)
+        return context

@@ -1,0 +1,62 @@
+"""Words the first page of a proposal's paper from its stored values. Its sheets follow in the packet."""
+
+from collections.abc import Sequence
+
+from common.wareki import format_date
+from councils.agenda.agenda import fullwidth
+from councils.models import MeetingPaper
+from records.models import RecordVersion
+from records.papers.changed_sheets import reason_of
+from records.sheets.kinds import kind_of
+from records.sheets.values import written
+
+
+def has_summary(paper: MeetingPaper) -> bool:
+    """A paper that the 課 wrote needs one only for what it cannot say."""
+    if not paper.is_from_filing:
+        return False
+    if paper.is_generated or paper.addition or paper.item.point:
+        return True
+    return any(record.is_change for record in _records(paper))
+
+
+def summary_text(paper: MeetingPaper) -> str:
+    """Return it in the conventions of `printing.prose`."""
+    sections = []
+    if paper.item.point:
+        sections.append(("諮問する論点", paper.item.point))
+    for record in _records(paper):
+        sections.append((f"{kind_of(record).short}の{record.event}", _facts(record)))
+    if paper.addition.strip():
+        sections.append(("補足", paper.addition))
+    return "\n".join(f"{fullwidth(number)}　{heading}\n{text}" for number, (heading, text) in enumerate(sections, 1))
+
+
+def _records(paper: MeetingPaper) -> Sequence[RecordVersion]:
+    proposal = paper.item.proposal
+    return proposal.records() if proposal else []
+
+
+def _facts(record: RecordVersion) -> str:
+    facts = {
+        "業務": record.activity_name,
+        "件名": getattr(record, "subject", ""),
+        "相手方": getattr(record, "partner_name", ""),
+        "情報を提供する課": getattr(record, "providing_department_name", ""),
+        "目的": record.purpose,
+        f"{record.event}の時期": _time(record),
+        f"{record.event}の理由": reason_of(record),
+    }
+    lines = [f"・{label}：{text.strip()}" for label, text in facts.items() if text.strip()]
+    if record.is_change and not record.is_end:
+        lines.append(f"※変更箇所は、{kind_of(record).label}に太字と下線で示します。")
+    return "\n".join(lines)
+
+
+def _time(record: RecordVersion) -> str:
+    """Return it as the sheet states it, which may be a month."""
+    if record.ends_on is not None:
+        return f"{format_date(record.ends_on)}まで"
+    names = ["changed_on" if record.is_change else "linked_on", "period_from", "continues_from"]
+    days = [written(getattr(record, name)) for name in names if hasattr(record, name)]
+    return next(filter(None, days), "")

@@ -1,0 +1,127 @@
+"""The paper of a filing is made from the filing, and its 課 can add to it."""
+
+from datetime import date
+
+import pytest
+from django.urls import reverse
+from django.utils import timezone
+
+from councils.agenda.services.agenda import put_on_agenda
+from councils.meetings.services.outcomes import record_outcome
+from councils.models import BlockKind, Result
+from councils.papers.dates import in_paper_style
+from councils.papers.filings import add_filing_papers
+from councils.papers.packet import print_packet
+from councils.papers.packet_contents import is_outdated
+from councils.papers.services import distribute
+from history.stories import Story
+from history.writing import SYSTEM
+from organization.models import Role
+from records.register.services.amending import revise_record
+from records.sheets.kinds import OUT_OF_PURPOSE
+from tests.councils.sittings import adjourned, sitting
+from tests.organization.factories import person
+from tests.printing.papers import pages_of
+from tests.records.factories import UNDER_THE_ACT, accepted_under_the_act, draft, edited, the_record, token
+from tests.records.paper_factories import paper_draft
+from tests.seeds import seed_layouts
+from tests.wards import shared
+
+pytestmark = pytest.mark.django_db
+
+REASON = "世帯の状況も確認する必要が生じたため"
+
+
+def first_meeting():
+    seed_layouts(SYSTEM)
+    return sitting(held_on=date(2024, 1, 26))
+
+
+_rows, meeting = shared(first_meeting)
+
+
+def listed(meeting, proposal):
+    item = put_on_agenda(meeting, proposal, kind=BlockKind.REPORT, actor=SYSTEM)
+    add_filing_papers(item, actor=SYSTEM)
+    return item
+
+
+def packet(meeting):
+    return print_packet(meeting, timezone.localdate(), False)
+
+
+def pages(meeting):
+    return ["".join(page.split()) for page in pages_of(packet(meeting))]
+
+
+def test_c13_the_second_packet_has_the_reason_and_the_marks_and_the_first_stays(meeting):
+    values = UNDER_THE_ACT[OUT_OF_PURPOSE.code] | {"period_from": "R9.4.1", "period_to": "R10.3.31"}
+    proposal = accepted_under_the_act(draft(OUT_OF_PURPOSE, **values))
+    record_outcome(listed(meeting, proposal), result=Result.REPORTED, actor=SYSTEM)
+    first = pages(adjourned(meeting))
+    assert "変更" not in "".join(first)
+
+    record = the_record(proposal)
+    clerk = person(Role.CLERK, proposal.department)
+    change = revise_record(
+        record, title="項目の追加", reason=REASON, token=token(), actor=clerk, starts_on=date(2027, 4, 1)
+    )
+    edited(the_record(change), purpose="調査の対象者と世帯を特定するため")
+    later = sitting(members=0, held_on=date(2024, 3, 1), term=meeting.term)
+    listed(later, accepted_under_the_act(change))
+    _, summary, sheet = pages(later)
+    for words in ("令和6年3月1日", "目的外利用の変更", "変更の時期：令和9年4月1日", f"変更の理由：{REASON}"):
+        assert words in summary
+    assert "記録票の内容からの変更箇所" in sheet
+    assert "と世帯" in sheet
+    assert pages(adjourned(later))[1:] == [summary, sheet]
+    assert pages(meeting) == first
+
+    changed = the_record(change)
+    chapters = Story([the_record(proposal), changed]).chapters
+    (chapter,) = [chapter for chapter in chapters if chapter.version == changed]
+    assert [one.label for one in chapter.changes] == ["目的"]
+
+
+def test_the_department_adds_to_the_paper_until_the_packet_is_settled(meeting, client):
+    proposal = accepted_under_the_act(draft())
+    item = listed(meeting, proposal)
+    assert add_filing_papers(item, actor=SYSTEM) == []
+    url = reverse("add_to_paper", args=[proposal.pk])
+    client.force_login(person(Role.CLERK))
+    assert client.post(url, {"addition": "他課の文", "lock": 0}).status_code in (403, 404)
+    client.force_login(person(Role.CLERK, proposal.department))
+    assert url in client.get(proposal.get_absolute_url()).text
+    assert "株式会社NTTデータ" in client.get(url).text
+    assert client.post(url, {"addition": "試行は済んでいる。", "lock": 0}).status_code == 303
+    assert "補足試行は済んでいる。" in pages(meeting)[1]
+
+    made = distribute(meeting, packet(meeting), actor=SYSTEM)
+    assert url not in client.get(proposal.get_absolute_url()).text
+    refusal = client.post(url, {"addition": "遅れた文", "lock": 1}).text
+    assert "資料一式が確定している" in refusal
+    assert "遅れた文" in refusal
+    assert not is_outdated(made)
+    client.force_login(person(Role.SECRETARIAT))
+    assert client.post(url, {"addition": "遅れた文", "lock": 1}).status_code == 303
+    assert is_outdated(made)
+
+
+def test_a_filing_with_a_paper_of_its_own_gets_no_second_one(meeting):
+    own = paper_draft()
+    item = listed(meeting, accepted_under_the_act(own.proposal))
+    assert [paper.paper for paper in item.papers.all()] == [own]
+    assert "電算結合の開始" not in "".join(pages(meeting))
+
+
+@pytest.mark.parametrize(
+    ("typed", "printed"),
+    [
+        ("R9.1.26", "令和9年1月26日"),
+        ("平成25年１月17日", "平成25年１月17日"),
+        ("第７回審議会", "第７回審議会"),
+        ("", ""),
+    ],
+)
+def test_a_date_prints_in_the_style_of_the_paper(typed, printed):
+    assert in_paper_style(typed) == printed

@@ -87,7 +87,7 @@ def test_a_letter_that_has_left_bears_its_true_day_which_is_not_before_its_appro
     day = desk.letter.paper_day + timedelta(2)
     (url,) = html.fromstring(opened(desk).text).xpath("//a[.='既に送付した書類を登録']/@href")
     _, served = desk_form(desk.browser.get(url))
-    assert not (served.get("sent_on") or served.get("means"))
+    assert [served.get("sent_on"), served.get("means")] == [None, None]
     typed = served | {"sent_on": day, "means": "letter", "approver": "総務課長", "is_day_confirmed": "on"}
     assert "より前です" in desk.browser.post(url, typed | {"approved_on": day + timedelta(1)}).text
     assert desk.browser.post(url, typed | {"approved_on": day}).status_code == 303

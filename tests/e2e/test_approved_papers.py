@@ -55,7 +55,7 @@ class Office:
         self.ward.settle()
         walk.page.goto(Notice.objects.filter(user__username=username).latest("pk").url)
 
-    def paper(self, fill, *):
+    def paper(self, fill):
         """From the step's button to the sent paper."""
         number, before = next(self.numbers), (self.clerk.loads, self.head.loads)
         alone = self.page.get_by_role("button", name="この書類のみ決裁依頼")

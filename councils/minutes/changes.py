@@ -2,13 +2,11 @@
 
 from itertools import pairwise
 
-from django.db.models import Exists, OuterRef
-
-from councils.meetings.chairs import TITLES, chairs_of
 from councils.meetings.discrepancies import changed_since_minutes
-from councils.minutes.drafting import headings_of, is_explanation
-from councils.minutes.results import DRAFTING, outdated_lines
-from councils.models import Minutes, MinutesStatus, Utterance
+from councils.minutes.drafting import headings_of
+from councils.minutes.results import invented_lines, is_outdated
+from councils.models import Minutes, MinutesStatus
+from councils.models.minutes import LineKind
 from history.facts import ChangedFact
 
 _TYPING = ("edit_minutes", "abandon_minutes_correction")
@@ -27,30 +25,27 @@ def outdated_headings(minutes: Minutes) -> dict[str, str]:
     return found
 
 
-def outdated_chairs(minutes: Minutes) -> dict[Utterance, str]:
-    """The drafted lines whose speaker did not preside after all, with who did; a speaker that was typed stays."""
-    drafted = Utterance.history.filter(id=OuterRef("pk"), action__in=DRAFTING, speaker=OuterRef("speaker"))
-    rows = list(minutes.utterances.filter(Exists(drafted), is_removed=False, speaker__in=TITLES).select_related("item"))
-    chairs = chairs_of(minutes.meeting) if rows else {}
-    return {row: chairs[row.item_id] for row in rows if chairs.get(row.item_id, row.speaker) != row.speaker}
-
-
-def minutes_changes(minutes: Minutes, *, with_offers: bool = False) -> list[ChangedFact]:
-    """List those headings and speakers, and outcomes later than the draft or the settling; none once published.
-
-    Only a drafted result that is untrue holds minutes back. Other lines are offers: a person may have typed their own.
-    """
+def minutes_changes(minutes: Minutes) -> list[ChangedFact]:
+    """List the outdated headings, and the explainers and results changed since the settling; none once published."""
     if minutes.status == MinutesStatus.PUBLISHED:
         return []
-    items = changed_since_minutes(minutes.meeting) if minutes.settled_on else []
-    stale, missing = outdated_lines(minutes)
-    lines = [*stale, *missing]
-    if not with_offers:
-        lines = [line for line in stale if not is_explanation(line.text)]
-    items.extend(dict.fromkeys(line.item for line in lines if line.item))
-    chairs = [ChangedFact(f"「{row.item}」の議長", row.speaker, now) for row, now in outdated_chairs(minutes).items()]
     headings = [
         ChangedFact(str(getattr(Minutes, name).field.verbose_name), getattr(minutes, name), now)
         for name, now in outdated_headings(minutes).items()
     ]
-    return [*headings, *chairs, *(ChangedFact(f"「{item}」の結果") for item in items)]
+    items = changed_since_minutes(minutes.meeting) if minutes.settled_on else []
+    items.extend(dict.fromkeys(line.item for line in invented_lines(minutes) if line.item and is_outdated(line)))
+    return [*headings, *outdated_explainers(minutes), *(ChangedFact(f"「{item}」の結果") for item in items)]
+
+
+def outdated_explainers(minutes: Minutes) -> list[ChangedFact]:
+    """List the items whose explainer is no longer the one that settled minutes print."""
+    if not (minutes.settled_on and minutes.follows_record):
+        return []
+    rows = minutes.utterances.filter(kind=LineKind.EXPLANATION).order_by("-is_removed", "pk")
+    printed = dict(rows.values_list("item", "speaker"))
+    return [
+        ChangedFact(f"「{item}」の説明者", printed.get(item.pk, ""), item.explainer)
+        for item in minutes.meeting.items.filter(is_removed=False)
+        if printed.get(item.pk, "") != item.explainer
+    ]

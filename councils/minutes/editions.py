@@ -13,7 +13,7 @@ from councils.models.minutes import HEADINGS
 from councils.models.minutes_corrections import PENDING
 from history.conflicts import Difference
 
-_SPOKEN = ("id", "position", "speaker", "text", "item_id", "remark")
+_SPOKEN = ("id", "position", "kind", "speaker", "text", "item_id", "remark")
 _OPEN = MinutesCorrection.objects.filter(status=CorrectionStatus.OPEN)
 
 
@@ -43,7 +43,10 @@ def published_utterances(rows: Iterable[Minutes]) -> dict[int, list[Utterance]]:
     items = AgendaItem.objects.in_bulk({one["item_id"] for kept in snapshots.values() for one in kept["said"]} - {None})
     for pk, kept in snapshots.items():
         found[pk] = [
-            Utterance(speaker=one["speaker"], text=one["text"], item=items.get(one["item_id"])) for one in kept["said"]
+            Utterance(
+                kind=one.get("kind", ""), speaker=one["speaker"], text=one["text"], item=items.get(one["item_id"])
+            )
+            for one in kept["said"]
         ]
     return found
 
@@ -97,4 +100,6 @@ def changes(correction: MinutesCorrection) -> list[Difference]:
 
 
 def _words(said: dict[str, Any] | None) -> str:
-    return f"（{said['speaker']}）{said['text']}" if said else ""
+    if not said:
+        return ""
+    return f"（{said['speaker']}）{said['text']}" if said["speaker"] else str(said["text"])

@@ -8,6 +8,7 @@ from typing import Any
 from councils.minutes import editions
 from councils.minutes.sheets import public_said
 from councils.models import AgendaItem, Meeting, Minutes, MinutesStatus, Utterance
+from councils.models.minutes import LineKind
 from organization import rules
 from organization.models import User
 from search.documents import Document, DocumentKind, Line, Presented, Shown, register, register_public
@@ -73,7 +74,11 @@ def public_texts(rows: Collection[Minutes]) -> Mapping[int, list[tuple[str, str]
         found[by_meeting[meeting]].append(("議題", title))
     for minutes, utterances in editions.published_utterances(rows).items():
         for one in public_said(utterances):
-            found[minutes].append((f"（{one['speaker']}）", "\n".join(one["paragraphs"])))
+            # The first line of a heading is the item's title, which is among them already.
+            paragraphs = one["paragraphs"][1:] if one.get("kind") == LineKind.HEADING else one["paragraphs"]
+            label = f"（{one['speaker']}）" if one["speaker"] else LineKind(one["kind"]).label
+            if paragraphs:
+                found[minutes].append((label, "\n".join(paragraphs)))
     return found
 
 

@@ -9,24 +9,28 @@ from django.utils.html import format_html_join
 from common.wareki import format_date
 from councils.agenda import sheets as agenda
 from councils.minutes import editions
+from councils.minutes.arrangement import arranged
 from councils.models import Minutes, Utterance
 from councils.models.minutes import HEADINGS
 from files import issued
 from printing.sheets import Sheet, register
 
 CODE = "minutes"
+DRAFT_MARK = "（案）"
 _ATTENDEE = re.compile(r"[^、]{1,30}、?|、")  # a longer text is no name, and has to fit the line
 
 
 def values(minutes: Minutes) -> Mapping[str, Any]:
-    """title, when, place, members, ward_side, observers, parts (see the 次第), and said [{speaker, paragraphs}]."""
-    return {
-        **_head(minutes),
-        "said": [
-            {"speaker": one.speaker, "paragraphs": one.text.splitlines()}
-            for one in minutes.utterances.filter(is_removed=False)
-        ],
-    }
+    """title, when, place, members, ward_side, observers, parts (see the 次第), and said [{speaker, paragraphs}].
+
+    A line of the record also has its `kind`. The title of unsettled minutes ends with （案）.
+    """
+    title = minutes.title if minutes.settled_on else f"{minutes.title.removesuffix(DRAFT_MARK)}{DRAFT_MARK}"
+    return {**_head(minutes), "title": title, "said": [_printed(one) for one in arranged(minutes)]}
+
+
+def _printed(row: Utterance) -> dict[str, Any]:
+    return {"speaker": row.speaker, "paragraphs": row.text.splitlines()} | ({"kind": row.kind} if row.kind else {})
 
 
 def _head(minutes: Minutes) -> dict[str, Any]:
@@ -55,7 +59,7 @@ def public_said(utterances: Iterable[Utterance]) -> list[dict[str, Any]]:
         begins = None if one.item_id in told else one.item_id
         told.add(one.item_id)
         if one.item is None or one.item.is_public:
-            found.append({"speaker": one.speaker, "paragraphs": one.text.splitlines(), "begins": begins})
+            found.append(_printed(one) | {"begins": begins})
         elif begins:
             words = f"「{one.item}」は、非公開で審議しました。"
             found.append({"speaker": "非公開", "paragraphs": [words], "begins": begins})

@@ -3,16 +3,18 @@
 import re
 from collections.abc import Sequence
 from dataclasses import dataclass, field
+from itertools import takewhile
 
 from councils.agenda.agenda import Line
+from councils.minutes.absentees import speakers_of
 from councils.minutes.importing.agenda import item_named
 from councils.minutes.importing.findings import explained_items
 from councils.minutes.importing.roles import Line as TextLine
 from councils.minutes.importing.roles import Role
-from councils.minutes.importing.shapes import Doubt, Item, Name, Said
+from councils.minutes.importing.shapes import Doubt, Item, Said
 from councils.minutes.importing.source import source_of, split_lines
-from councils.minutes.importing.speakers import MEMBER_ROLES, Speakers
-from councils.minutes.importing.speech import MEMBER_NAMED, SpeechReader
+from councils.minutes.importing.speakers import MEMBER_ROLES
+from councils.minutes.importing.speech import MEMBER_NAMED, UNLISTED, UNLISTED_TITLE, SpeechReader
 from councils.minutes.importing.utterances import read_utterances
 from councils.models import AgendaItem, Meeting
 from history.errors import DomainError
@@ -36,12 +38,16 @@ class UnassignedTextError(DomainError):
 
 @dataclass
 class Speech:
-    """An utterance that is not stored yet. `remark`: what is uncertain about it."""
+    """An utterance that is not stored yet. `remark`: what is uncertain about it.
+
+    One without an item stands at the close, unless it `opens` the meeting.
+    """
 
     speaker: str
     text: str
     item: AgendaItem | None
     remark: str
+    opens: bool = False
 
 
 @dataclass
@@ -55,7 +61,7 @@ class Transcript:
 def read_transcript(text: str, meeting: Meeting, lines: Sequence[Line]) -> Transcript:
     """`lines`: the agenda, whose titles divide the text. Raises UnassignedTextError, UnreadableFileError."""
     source = source_of(split_lines(text), [])
-    doubts, speakers = source.doubts, _speakers(meeting)
+    doubts, speakers = source.doubts, speakers_of(meeting)
     items = [_as_read(place, line) for place, line in enumerate(lines)]
     read = [TextLine(number, words, words) for number, words in source.lines]
     reader = SpeechReader(read, 0, items, speakers, doubts, is_transcript=True)
@@ -75,17 +81,14 @@ def read_transcript(text: str, meeting: Meeting, lines: Sequence[Line]) -> Trans
             speaker = renamed[one.speaker] = role[0] if (role := re.search(MEMBER_ROLES, speaker)) else "委員"
         item = lines[subject.place].item if subject else None
         found.speeches.append(Speech(speaker, one.text, item, _remark(one, doubts)))
+    if any(speech.item for speech in found.speeches):
+        for speech in takewhile(lambda speech: speech.item is None, found.speeches):
+            speech.opens = True
     if renamed:
         found.notes.append(f"委員の氏名を置き換えました（{'、'.join(f'{a}→{b}' for a, b in renamed.items())}）。")
     if headings:
         found.notes.append(f"見出しの行は、発言に含めていません（{'、'.join(headings.values())}）。")
     return found
-
-
-def _speakers(meeting: Meeting) -> Speakers:
-    members = [row.member for row in meeting.attendances.select_related("appointment__member")]
-    titles = meeting.ward_attendees.filter(is_removed=False).values_list("title", flat=True)
-    return Speakers([Name(one.surname, one.distinction, one.given_name) for one in members], titles)
 
 
 def _as_read(place: int, line: Line) -> Item:
@@ -107,9 +110,9 @@ def _subjects(said: Sequence[Said], items: Sequence[Item]) -> list[Item | None]:
 
 
 def _remark(said: Said, doubts: Sequence[Doubt]) -> str:
-    """A member's name is replaced here, so the import's warning about it does not apply."""
+    """A member's name is replaced here, and who was absent is told from the attendance of the moment."""
     questions = [
-        (doubt.words, doubt.question.removesuffix(MEMBER_NAMED))
+        (doubt.words, doubt.question.removesuffix(MEMBER_NAMED).removeprefix(UNLISTED).removeprefix(UNLISTED_TITLE))
         for doubt in doubts
         if said.line <= doubt.line <= said.last_line
     ]

@@ -1,5 +1,6 @@
 """会議要録: the edited verbatim record of a meeting (domain §6.8)."""
 
+from django.core.exceptions import ValidationError
 from django.db import models
 from django.db.models import Q
 
@@ -24,6 +25,14 @@ class MinutesStatus(models.TextChoices):
     PUBLISHED = "published", "公開"
 
 
+class LineKind(models.TextChoices):
+    """The lines of minutes that are printed from the meeting's record. What a person entered has no kind."""
+
+    HEADING = "heading", "議題"
+    EXPLANATION = "explanation", "説明"
+    RESULT = "result", "結果"
+
+
 class Minutes(CountedSaves, TrackedModel, HasPage):
     """会議要録: 日時, 場所, 出席者, 傍聴人, 議事 as printed, and the utterances.
 
@@ -46,6 +55,8 @@ class Minutes(CountedSaves, TrackedModel, HasPage):
     imported_from = models.ForeignKey(
         StoredFile, models.PROTECT, null=True, blank=True, related_name="+", verbose_name="取り込んだファイル"
     )
+    # Imported minutes, and those begun before release 0.8.0, are only what stands in their rows.
+    follows_record = models.BooleanField("会議の記録の記載", default=False, editable=False)
     lock = models.PositiveIntegerField("保存回数", default=0)
     source_note = models.CharField("備考", max_length=300, blank=True)
 
@@ -75,6 +86,11 @@ class Minutes(CountedSaves, TrackedModel, HasPage):
         return self.published_on is not None and self.status != MinutesStatus.PUBLISHED
 
     @property
+    def has_speech(self) -> bool:
+        """Whether they hold more than the lines of the meeting's record."""
+        return self.utterances.filter(is_removed=False, kind="").exists()
+
+    @property
     def status_words(self) -> str:
         """「案」, or 「案（訂正中）」."""
         return self.get_status_display() + ("（訂正中）" if self.is_being_corrected else "")
@@ -87,8 +103,9 @@ class Utterance(CountedSaves, TrackedModel):
 
     minutes = models.ForeignKey(Minutes, models.PROTECT, related_name="utterances", verbose_name="会議要録")
     position = models.PositiveIntegerField("順")
-    # Members stand only as （委員）, officials by title (domain §1.12).
-    speaker = models.CharField("発言者", max_length=60)
+    kind = models.CharField("行の種類", max_length=12, choices=LineKind, blank=True, default="", editable=False)
+    # Members stand only as （委員）, officials by title (domain §1.12). A heading or a result has no speaker.
+    speaker = models.CharField("発言者", max_length=60, blank=True)
     text = models.TextField("発言", validators=[long_text])
     item = models.ForeignKey(
         AgendaItem, models.PROTECT, null=True, blank=True, related_name="utterances", verbose_name="議題"
@@ -106,4 +123,9 @@ class Utterance(CountedSaves, TrackedModel):
         indexes = [models.Index(name="utterance_in_order", fields=["minutes", "position"])]
 
     def __str__(self) -> str:
-        return f"（{self.speaker}）"
+        return f"（{self.speaker or self.get_kind_display()}）"
+
+    def clean(self) -> None:
+        """Raise ValidationError for speech without a speaker."""
+        if not self.kind and not self.speaker:
+            raise ValidationError({"speaker": "発言者を入力してください。"})

@@ -21,7 +21,7 @@ def published_minutes(meeting, item=None):
 
 
 def reworded(minutes, text=SECOND):
-    said = minutes.utterances.filter(is_removed=False).last()
+    said = minutes.utterances.filter(is_removed=False, kind="").last()
     edit_utterance(said, speaker=said.speaker, text=text, item=said.item, lock=said.lock, actor=SYSTEM)
     return minutes
 

@@ -8,22 +8,20 @@ from django.urls import reverse
 from django.utils import timezone
 
 from councils.agenda.services.agenda import add_block
+from councils.meetings.chairs import chairs_of
 from councils.meetings.services.attendance import call_members, record_presence, take_chair
 from councils.meetings.services.outcomes import settle_items
 from councils.members.services.members import hold_office
-from councils.minutes.changes import minutes_changes
 from councils.minutes.drafting import headings_of
 from councils.minutes.services.minutes import begin_minutes, publish_minutes, refresh_minutes, send_minutes
-from councils.minutes.services.utterances import MemberNamed, add_utterance, edit_utterance
-from councils.models import Member, OfficeHolding, Restart, Term
-from councils.papers.services import add_paper
-from history.facts import FactsChanged
+from councils.minutes.services.utterances import MemberNamed, add_utterance
+from councils.models import Member, OfficeHolding, Term
 from history.writing import SYSTEM
 from notices.models import Notice
 from organization.models import Assignment, Role
 from records.papers.services.papers import create_paper
 from records.sheets.kinds import LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, PROVISION
-from tests.councils.factories import AppointmentFactory, BodyRuleFactory, MemberFactory, TermFactory, meeting_of
+from tests.councils.factories import AppointmentFactory, MemberFactory, TermFactory, meeting_of
 from tests.councils.minutes import settled
 from tests.councils.sittings import adjourned, consulted, sitting, told
 from tests.dispatches.desk import choose
@@ -100,7 +98,7 @@ def test_who_presides_follows_from_the_attendance(secretary):
     settle_items(meeting, [item], result="approved", method="none", taken_at=time(11), actor=SYSTEM)
 
     def speaker():
-        return begin_minutes(meeting, actor=SYSTEM).utterances.last().speaker
+        return chairs_of(meeting)[item.pk]
 
     for absent, expected in (([], "会長"), ([chair], "副会長"), ([chair, vice], "議長")):
         with rolled_back():
@@ -112,36 +110,8 @@ def test_who_presides_follows_from_the_attendance(secretary):
         record_presence(chair, came=True, stretches=[(None, time(10, 30))], actor=SYSTEM)
         assert speaker() == "副会長"
 
-    minutes = begin_minutes(meeting, actor=SYSTEM)
     take_chair(meeting, office="vice_chair", actor=SYSTEM)
-    with rolled_back(), pytest.raises(FactsChanged):
-        settled(minutes)
-    with rolled_back():
-        said = minutes.utterances.last()
-        edit_utterance(said, speaker="議長", text=said.text, item=item, lock=said.lock, actor=SYSTEM)
-        assert minutes_changes(minutes) == []
-    assert (minutes_changes(refresh_minutes(minutes, actor=SYSTEM)), speaker()) == ([], "副会長")
-
-
-@pytest.mark.parametrize("restart", [Restart.FISCAL_YEAR, Restart.TERM])
-def test_a_meeting_put_off_into_the_next_year_keeps_its_agenda_and_papers(secretary, restart):
-    body, last = BodyRuleFactory(session_restart=restart).body, date(2022, 3, 31)
-    term = following = TermFactory(body=body, ends_on=last if restart == Restart.TERM else None)
-    if restart == Restart.TERM:
-        following = TermFactory(body=body, number=8, starts_on=date(2022, 4, 1))
-    seat(term, "甲野", ends_on=last)
-    seat(following, "乙川", starts_on=date(2022, 4, 1))
-    meeting = meeting_of(term, date(2022, 3, 24), number=6)
-    call_members(meeting, actor=SYSTEM)
-    item = consulted(meeting, accepted(), number=7)
-    paper = add_paper(item, title="説明資料", text="本文", actor=SYSTEM)
-    assert send(secretary, reverse("edit_meeting", args=[meeting.pk]), held_on="R4.4.14").status_code == 303
-    meeting.refresh_from_db()
-    kept = meeting.items.get(is_removed=False)
-    assert meeting.numbering == ("第8期第1回" if restart == Restart.TERM else "令和4年度第1回")
-    assert (kept, kept.papers.get(is_removed=False)) == (item, paper)
-    assert (kept.consultation.series, kept.consultation.number) == ("year:2022", 1)
-    assert [str(row) for row in meeting.attendances.seated()] == ["乙川委員"]
+    assert speaker() == "副会長"
 
 
 def test_a_name_is_corrected_or_changed_from_a_day(secretary):
@@ -216,7 +186,7 @@ def test_minutes_without_the_ward_side_ask_for_it_before_they_are_settled(secret
         reverse("save_minutes", args=[minutes.pk]), {"then": "settle", "token": shown["token"].value()}
     )
     assert asked["Location"] == reverse("settle_minutes", args=[minutes.pk])
-    assert send(secretary, asked["Location"]).status_code == 303
+    assert send(secretary, asked["Location"], attending="税務課長").status_code == 303
     assert publish_minutes(minutes, actor=SYSTEM).ward_side == "税務課長"
     assert '<span class="attendee">' in secretary.get(minutes.get_absolute_url()).text
 

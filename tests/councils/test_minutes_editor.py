@@ -6,7 +6,7 @@ from django.urls import reverse
 from councils.agenda.services.agenda import add_block, add_item, give_number
 from councils.meetings.services.outcomes import settle_items
 from councils.minutes.services.minutes import begin_minutes
-from councils.minutes.services.utterances import edit_utterance, remove_utterance
+from councils.minutes.services.utterances import add_utterance, edit_utterance, remove_utterance
 from history.writing import SYSTEM
 from organization.models import Role
 from tests.councils.factories import AppointmentFactory, MemberFactory, TermFactory
@@ -18,7 +18,7 @@ pytestmark = pytest.mark.django_db
 
 
 def drafted():
-    """Drafted: the explanation and the result of a 諮問, and the explanation of a report."""
+    """With a 諮問 that is settled, and a report."""
     term = TermFactory()
     AppointmentFactory(term=term, member=MemberFactory(body=term.body, surname="山田"))
     meeting = sitting(members=0, term=term)
@@ -42,7 +42,7 @@ def _signed_in(client, staff):
 
 def sent_back(answer):
     form = answer.context["form"]
-    return {name: form[name].value() or "" for name in form.fields}
+    return {name: value for name in form.fields if (value := form[name].value())}
 
 
 def opened(client, minutes):
@@ -55,7 +55,16 @@ def save(client, minutes, given):
 
 
 def said(minutes):
-    return list(minutes.utterances.filter(is_removed=False))
+    return list(minutes.utterances.filter(is_removed=False, kind=""))
+
+
+def spoken(minutes):
+    """Add two utterances about the 諮問 and one about the report."""
+    first, second = minutes.meeting.items.all()
+    return [
+        add_utterance(minutes, speaker="会長", text="伺います。", item=item, actor=SYSTEM)
+        for item in (first, first, second)
+    ]
 
 
 def test_a_transcript_is_sorted_under_its_items_once_and_doubts_hold_back_the_request(client, minutes):
@@ -66,23 +75,26 @@ def test_a_transcript_is_sorted_under_its_items_once_and_doubts_hold_back_the_re
     given = opened(client, minutes) | {"transcript": transcript, "then": "send"}
     page = save(client, minutes, given).content.decode()
     save(client, minutes, given | {"then": ""})
-    rows = said(minutes)
+    rows = minutes.utterances.filter(is_removed=False)
     assert [(row.speaker, row.text[:3], str(row.item or "")[:2]) for row in rows] == [
-        ("会長", "開会し", ""), ("事務局", "―――", "条例"), ("委員", "質問で", "条例"), ("事務局", "お答え", "条例"),
-        ("会長", "諮問第", "条例"), ("事務局", "―――", "監査"), ("受託者", "補足し", "監査"), ("会長", "閉会し", "監査"),
+        ("会長", "開会し", ""), ("", "諮問（", "条例"), ("委員", "質問で", "条例"), ("事務局", "お答え", "条例"),
+        ("", "諮問第", "条例"), ("", "報告（", "監査"), ("受託者", "補足し", "監査"), ("会長", "閉会し", "監査"),
     ]  # fmt: skip
-    assert [row.remark for row in rows if row.remark] == ["「受託者」出席者にない発言者です。"]
+    assert "「受託者」は、出席者にありません" in page
     assert "山田委員→委員" in page
     minutes.refresh_from_db()
     assert (minutes.status, "保存のみ行いました" in page) == ("draft", True)
 
 
 def test_text_without_a_speaker_and_a_members_name_are_refused_and_nothing_is_saved(client, minutes):
-    first = said(minutes)[0]
+    first = spoken(minutes)[0]
     given = opened(client, minutes) | {"place": "庁議室"}
     for typed, words in (
         ({"transcript": "誰の発言でしょうか。\n（会長）開会します。"}, "1行目「誰の発言でしょうか。」"),
         ({"transcript": "（会長）開会します。\n（委員）"}, "2行目"),
+        ({f"said-{first.item_id}": "誰の発言でしょうか。"}, "1行目「誰の発言でしょうか。」"),
+        ({f"explainer-{first.item_id}": "山田委員"}, "委員の氏名です"),
+        ({"ward_side": "課" * 81}, "80字まで"),
         ({f"speaker-{first.pk}": "山田委員"}, "委員の氏名です"),
     ):
         answer = save(client, minutes, given | typed)
@@ -93,24 +105,24 @@ def test_text_without_a_speaker_and_a_members_name_are_refused_and_nothing_is_sa
 
 
 def test_one_save_edits_removes_inserts_and_moves(client, minutes):
-    first, result, report = said(minutes)
+    first, second, report = spoken(minutes)
     typed = {
-        "place": "庁議室", f"text-{first.pk}": "説明します。", f"remove-{result.pk}": "on", f"text-{result.pk}": "",
-        "transcript": "委員：質問です。", "after": first.pk, "then": f"up-{report.pk}",
+        "place": "庁議室", f"text-{first.pk}": "説明します。", f"remove-{report.pk}": "on", f"text-{report.pk}": "",
+        "transcript": "委員：質問です。", "after": first.pk, "then": f"up-{second.pk}",
     }  # fmt: skip
     save(client, minutes, opened(client, minutes) | typed)
     minutes.refresh_from_db()
     assert [(row.text, row.item) for row in said(minutes)] == [
-        ("説明します。", first.item), (report.text, report.item), ("質問です。", first.item),
+        ("説明します。", first.item), ("伺います。", first.item), ("質問です。", first.item),
     ]  # fmt: skip
     assert minutes.place == "庁議室"
 
 
 def test_two_editors_conflict_only_over_the_same_utterance(client, minutes):
-    first, second, third = said(minutes)
+    first, second, third = spoken(minutes)
     given = opened(client, minutes) | {f"text-{first.pk}": "私の修正です。", f"text-{third.pk}": "消える修正です。"}
     for row in (first, second):
-        edit_utterance(row, speaker="会長", text="同僚の修正です。", lock=row.lock, actor=SYSTEM)
+        edit_utterance(row, speaker="会長", text="同僚の修正です。", item=row.item, lock=row.lock, actor=SYSTEM)
     remove_utterance(third, actor=SYSTEM)
     refused = save(client, minutes, given)
     errors = refused.context["form"].errors

@@ -63,10 +63,10 @@ def test_minutes_begin_with_what_the_meeting_knows(secretary, meeting):
     assert minutes.when.endswith("午前10時から12時05分まで")
     assert (minutes.ward_side, minutes.observers) == ("総務部長、税務課長", "1名")
     assert minutes.members.count("委員、") == 6
-    texts = [(one.speaker, one.text) for one in minutes.utterances.all()]
-    assert texts[0][1].startswith("――― （１）諮問第８号 ")
-    assert texts[1] == ("副会長", "諮問第８号については、原案通り承認でよろしいでしょうか。＜承認＞")
-    assert texts[2][1].startswith("――― （１）監査について")
+    heading, result, report, heard = [(one.speaker, one.text) for one in minutes.utterances.all()]
+    assert (heading[0], heading[1].startswith("諮問（１）【諮問第８号】")) == ("", True)
+    assert result == ("", "諮問第８号の結果：原案通り承認")
+    assert (report, heard) == (("", "報告（１）監査について"), ("", "報告（１）の結果：報告（了承）"))
 
 
 def test_an_utterance_is_added_between_others_moved_on_edited_and_removed(secretary, meeting):
@@ -187,13 +187,13 @@ def test_two_people_at_the_headings_see_both_versions(secretary, meeting):
 def test_the_page_of_long_minutes_asks_no_more_than_that_of_short_ones(secretary, django_assert_num_queries, meeting):
     minutes = begin_minutes(meeting, actor=SYSTEM)
     secretary.get(page("view_minutes", minutes))
-    with django_assert_num_queries(21):
+    with django_assert_num_queries(17):
         secretary.get(page("view_minutes", minutes))
     for number in range(20):
         Utterance(minutes=minutes, position=100 + number, speaker="委員", text="はい。").save_as(
             SYSTEM, action="add_utterance"
         )
-    with django_assert_num_queries(21):
+    with django_assert_num_queries(17):
         secretary.get(page("view_minutes", minutes))
 
 

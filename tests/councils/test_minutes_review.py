@@ -7,7 +7,9 @@ import pytest
 from django.core.management import CommandError, call_command
 from django.urls import reverse
 
-from councils.models import Minutes
+from councils.minutes.services.importing import CannotImport, import_minutes
+from councils.models import Member, Minutes
+from history.writing import SYSTEM
 from organization.models import Role
 from tests.councils.test_import_minutes import NAME, SHORT, kept, roster, seventh_term
 from tests.organization.factories import person
@@ -98,3 +100,20 @@ def test_a_meeting_goes_in_with_nobody_present_only_when_that_was_accepted(run):
         run(text)
     run(text, "--accept", "出席委員")
     assert not Minutes.objects.get().meeting.attendances.exclude(came=None).exists()
+
+
+@pytest.mark.parametrize(
+    "headings", [("（１）対面", "（２）オンライン"), ("① 会場", "② ウェブ"), ("【来庁】", "書面参加")]
+)
+def test_a_name_without_a_title_that_the_roster_lacks_is_a_question(client, headings):
+    listed = f"出席者\n{headings[0]}\n内田会長、新井委員\n{headings[1]}\n中村委員"
+    stored = kept(SHORT.replace("出席者 内田会長、中村（三）委員", listed))
+    with pytest.raises(CannotImport):
+        import_minutes(stored, add_members=True, actor=SYSTEM)
+    client.force_login(person(Role.SECRETARIAT))
+    url = reverse("confirm_minutes_import", args=[stored.pk])
+    for group in client.get(url).context["questions"]:
+        client.post(url, {"then": f"heading:{group.first.key}"})
+    assert client.post(url, {"add_members": "on"}).status_code == 303
+    assert sorted(Member.objects.values_list("surname", flat=True)) == ["中村", "内田", "新井"]
+    assert Minutes.objects.get().meeting.attendances.filter(came=True).count() == 3

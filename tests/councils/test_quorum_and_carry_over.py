@@ -138,7 +138,7 @@ def test_a_meeting_without_quorum_ends_as_such_and_can_be_taken_up_again(ward, c
     assert client.get(client.post(url)["Location"]).context["meeting"].shown_state.label == "流会"
     assert list(candidates(BlockKind.CONSULTATION)) == [item.proposal]
     minutes = begin_minutes(Meeting.objects.get(), actor=SYSTEM)
-    assert ("流会" in minutes.when, "流会のため次回へ持越し" in minutes.utterances.get().text) == (True, True)
+    assert ("流会" in minutes.when, "流会のため次回へ持越し" in minutes.utterances.last().text) == (True, True)
     meeting = reopen_meeting(meeting, reason=REASON, actor=secretary)
     assert (meeting.shown_state.label, list(candidates(BlockKind.CONSULTATION))) == ("開催中", [])
 

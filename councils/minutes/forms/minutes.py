@@ -8,9 +8,8 @@ from common.forms import WardForm, WardModelForm
 from common.municipality import localize_lazy
 from common.validators import long_text, reason_text
 from councils.keeping import LIMIT
-from councils.meetings.forms.meetings import WardSideForm
-from councils.minutes.drafting import ward_side_of
-from councils.minutes.services.minutes import HEADINGS, lacks_ward_side
+from councils.minutes.forms.ward_side import SpeakerFieldsForm
+from councils.minutes.services.minutes import HEADINGS, lacks_ward_side, needs_reason
 from councils.models import AgendaItem, Minutes
 from files.kinds import MEGABYTE
 from web.forms import RowForm, area, text_box, token_field
@@ -70,25 +69,29 @@ class AddUtteranceForm(UtteranceForm):
     token = token_field()
 
 
-class SettleMinutesForm(WardSideForm):
+class SettleMinutesForm(SpeakerFieldsForm):
     """確定: the 区側 where it is missing, and a reason where open marks stay."""
-
-    reason = text_box(
-        "このまま確定する理由",
-        required=False,
-        help_text="「（場所名？）」のような未確認の箇所や、非公開の議題の後に議題が未選択の発言がある場合は必須です。",
-    )
 
     def __init__(self, *args: Any, minutes: Minutes, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
-        if not lacks_ward_side(minutes):
-            del self.fields["titles"]
-        elif not minutes.imported_from_id:
-            self.initial["titles"] = "\n".join(ward_side_of(minutes.meeting))
+        if lacks_ward_side(minutes):
+            self.fields["titles"] = text_box(
+                localize_lazy("区側の出席者"), rows=2, required=False, help_text="職名を「、」で区切ります。"
+            )
+            if not minutes.imported_from_id:
+                self.add_offers(minutes.meeting, list(minutes.meeting.items.filter(is_removed=False)), [])
+                if not self.offered:
+                    del self.fields["attending"]
+        if needs_reason(minutes) or "reason" in self.data:
+            self.fields["reason"] = text_box("このまま確定する理由", required=False)
+
+    def clean(self) -> dict[str, Any]:
+        self.clean_speakers("titles")
+        return self.cleaned_data
 
     def arguments(self) -> dict[str, Any]:
         """The service's arguments."""
-        return {"reason": self.cleaned_data["reason"], "ward_side": self.cleaned_data.get("titles", ())}
+        return {"reason": self.cleaned_data.get("reason", ""), "ward_side": self.titles}
 
 
 class ReturnMinutesForm(WardForm):

@@ -7,19 +7,24 @@ from dataclasses import dataclass
 from typing import Any
 
 from django import forms
+from django.core.paginator import Paginator
 from django.http import QueryDict
 
-from common.forms import WardForm
+from common.municipality import localize_lazy
 from common.validators import long_text, text_up_to
-from councils.agenda import agenda
+from councils.minutes.absentees import absentees
+from councils.minutes.arrangement import OPENING, Section, agenda_lines, arranged, sections_of
 from councils.minutes.forms.minutes import SPEAKERS
+from councils.minutes.forms.ward_side import SpeakerFieldsForm
+from councils.minutes.offers import titles_in
 from councils.minutes.services.minutes import HEADINGS
 from councils.minutes.services.utterances import MemberNamed, SpeakerCheck
-from councils.minutes.transcript import MAX_TRANSCRIPT, Transcript, read_transcript
-from councils.models import Minutes, Utterance
+from councils.minutes.transcript import MAX_TRANSCRIPT, Speech, Transcript, read_transcript
+from councils.models import Minutes, Office, Utterance
 from history.errors import DomainError
 from web.forms import area, text_box
 
+PER_PAGE = 500  # six fields each, within DATA_UPLOAD_MAX_NUMBER_FIELDS
 _PARTS = ("speaker", "text", "item", "remark")
 
 
@@ -31,38 +36,59 @@ class Row:
     utterance: Utterance
     fields: dict[str, forms.BoundField]
     items: list[tuple[Any, str, bool]]
+    is_absent: bool
 
 
-class MinutesEditorForm(WardForm):
+class MinutesEditorForm(SpeakerFieldsForm):
     """Each row carries a digest of what it showed, so that only what this user changed is written or can conflict."""
 
     transcript = text_box(
-        "発言の貼り付け",
-        rows=4,
+        "反訳の全文",
+        rows=6,
         required=False,
         validators=[text_up_to(MAX_TRANSCRIPT)],
-        help_text="「（会長）開会します。」や「委員：…」のように、発言者から始まる文をまとめて貼り付けます。"
-        "議題の件名だけの行があれば、議題ごとに振り分けます。",
+        help_text="議題の件名だけの行で、議題ごとに振り分けます。件名の行がなければ、末尾に入ります。",
     )
-    after = forms.TypedChoiceField(label="挿入位置", required=False, coerce=int, empty_value=None)
+    after = forms.ModelChoiceField(Utterance.objects.none(), label="挿入位置", required=False)  # for programs
     token = forms.UUIDField(widget=forms.HiddenInput, initial=uuid.uuid4)
     shown = forms.CharField(widget=forms.HiddenInput, max_length=64)
 
-    def __init__(
-        self, data: QueryDict | None = None, *, minutes: Minutes, utterances: Sequence[Utterance], first: int = 1
-    ) -> None:
+    def __init__(self, data: QueryDict | None = None, *, minutes: Minutes, page: str | None = None) -> None:
         super().__init__(None if data is None else data.copy())
-        self.minutes, self.utterances, self.first = minutes, utterances, first
-        self.lines = [line for part in agenda.read(minutes.meeting) for line in part.lines]
+        self.minutes, self.lines = minutes, agenda_lines(minutes.meeting)
+        rows = arranged(minutes, self.lines)
+        self.sections, self.absent = sections_of(rows, self.lines), absentees(minutes, rows)
+        self.page = Paginator([row for row in rows if not row.kind], PER_PAGE).get_page(page)
+        self.utterances = list(self.page)
         self.items = {line.item.pk: line.item for line in self.lines}
-        self.items |= {row.item.pk: row.item for row in utterances if row.item}  # also one taken off the agenda
+        self.items |= {row.item.pk: row.item for row in self.utterances if row.item}  # also one taken off the agenda
         self.pasted = Transcript()
-        self.fields |= forms.fields_for_model(Minutes, HEADINGS, widgets={"members": area(2), "ward_side": area(2)})
-        self._show("shown", {name: getattr(minutes, name) for name in HEADINGS})
-        places = [(row.pk, f"{at}の後：{row}{row.text[:20]}") for at, row in enumerate(utterances, first)]
-        self.fields["after"].choices = [("", "議題ごと（件名の行がないときは末尾）"), *places]  # type: ignore[attr-defined]
-        for number, row in enumerate(utterances, first):
+        self.strayed: list[str] = []
+        self._add_headings()
+        self.fields["after"].queryset = minutes.utterances.filter(is_removed=False)  # type: ignore[attr-defined]
+        for section in self.sections:
+            if section.key:
+                label, validators = f"発言の追加：{section.title}", [text_up_to(MAX_TRANSCRIPT)]
+                self.fields[f"said-{section.key}"] = forms.CharField(label=label, required=False, validators=validators)
+        for number, row in enumerate(self.utterances, self.page.start_index()):
             self._add_row(number, row)
+
+    def _add_headings(self) -> None:
+        minutes = self.minutes
+        self.fields |= forms.fields_for_model(
+            Minutes,
+            HEADINGS,
+            widgets={"members": area(2), "ward_side": area(1)},
+            labels={"ward_side": localize_lazy("区側の出席者")},
+        )
+        self._show("shown", {name: getattr(minutes, name) for name in HEADINGS})
+        if not minutes.meeting.is_written:
+            # Imported minutes name their own attendees, so no head is offered.
+            items = [] if minutes.imported_from_id else [line.item for line in self.lines]
+            speakers = [label for label in self.absent if label not in Office.labels]
+            self.add_offers(minutes.meeting, items, titles_in(minutes.ward_side), speakers=speakers)
+            if minutes.follows_record:
+                self.add_explainers(items)
 
     def _add_row(self, number: int, row: Utterance) -> None:
         choices = [("", "議題なし"), *((pk, item.title) for pk, item in self.items.items())]
@@ -94,8 +120,8 @@ class MinutesEditorForm(WardForm):
 
     @property
     def heading_fields(self) -> list[forms.BoundField]:
-        """標題, 日時, 場所 and who was there."""
-        return [self[name] for name in HEADINGS]
+        """Return the folded headings. The 区側 has a place of its own, except in a written meeting."""
+        return [self[name] for name in HEADINGS if name != "ward_side" or self.minutes.meeting.is_written]
 
     @property
     def has_heading_errors(self) -> bool:
@@ -105,17 +131,32 @@ class MinutesEditorForm(WardForm):
     @property
     def speakers(self) -> list[str]:
         """What the speakers' fields suggest."""
-        return list(dict.fromkeys([*SPEAKERS, *(row.speaker for row in self.utterances)]))
+        return list(
+            dict.fromkeys([*SPEAKERS, *titles_in(self.minutes.ward_side), *(row.speaker for row in self.utterances)])
+        )
 
-    def rows(self) -> list[Row]:
-        """The utterances in their order."""
+    def parts(self) -> list[dict[str, Any]]:
+        """Return each section with its explainer's fields, its rows of this page, and its box for more speech."""
+        numbers = {row.pk: number for number, row in enumerate(self.utterances, self.page.start_index())}
         found = []
-        for number, row in enumerate(self.utterances, self.first):
-            fields = {name: self[f"{name}-{row.pk}"] for name in (*_PARTS, "remove", "shown")}
-            chosen = str(fields["item"].value())
-            options = [(pk, title, str(pk) == chosen) for pk, title in fields["item"].field.choices]  # type: ignore[attr-defined]
-            found.append(Row(number, row, fields, options))
+        for section in self.sections:
+            item = section.item if section.key and section.item in self.explained else None
+            found.append(
+                {
+                    "section": section,
+                    "explainer": item and self.explainer_fields(item),
+                    "absent": [title for title in titles_in(item.explainer) if title in self.absent] if item else [],
+                    "rows": [self._row(numbers[row.pk], row) for row in section.speech if row.pk in numbers],
+                    "box": self[f"said-{section.key}"] if section.key else None,
+                }
+            )
         return found
+
+    def _row(self, number: int, row: Utterance) -> Row:
+        fields = {name: self[f"{name}-{row.pk}"] for name in (*_PARTS, "remove", "shown")}
+        chosen = str(fields["item"].value())
+        options = [(pk, title, str(pk) == chosen) for pk, title in fields["item"].field.choices]  # type: ignore[attr-defined]
+        return Row(number, row, fields, options, any(title in self.absent for title in titles_in(row.speaker)))
 
     def clean(self) -> dict[str, Any]:
         """Conflicts, members' names and the transcript."""
@@ -132,8 +173,12 @@ class MinutesEditorForm(WardForm):
                 if check.names_a_member(speaker := given.get(names[0], "")):
                     self.add_error(names[0], str(MemberNamed(speaker)))
         self._check_removed()
+        self.clean_speakers("ward_side")
+        for section in self.sections:
+            if given.get(f"said-{section.key}"):
+                self._read_under(section, check)
         if given.get("transcript"):
-            self._read(given["transcript"], check)
+            self._read("transcript", check)
         return given
 
     def _check_conflict(self, key: str, names: Sequence[str], at: str, stored: str) -> None:
@@ -152,14 +197,27 @@ class MinutesEditorForm(WardForm):
                     f"編集した発言は、他の職員が削除または移動しました（入力した内容：{typed}）。必要なら追加してください。",
                 )
 
-    def _read(self, text: str, check: SpeakerCheck) -> None:
+    def _read(self, name: str, check: SpeakerCheck) -> list[Speech]:
         try:
-            self.pasted = read_transcript(text, self.minutes.meeting, self.lines)
+            read = read_transcript(self.cleaned_data[name], self.minutes.meeting, self.lines)
         except DomainError as refusal:
-            self.add_error("transcript", str(refusal))
-        for speaker in dict.fromkeys(speech.speaker for speech in self.pasted.speeches):
+            self.add_error(name, str(refusal))
+            return []
+        for speaker in dict.fromkeys(speech.speaker for speech in read.speeches):
             if check.names_a_member(speaker):
-                self.add_error("transcript", str(MemberNamed(speaker)))
+                self.add_error(name, str(MemberNamed(speaker)))
+        if not read.speeches:
+            self.add_error(name, "発言がありません。「（会長）開会します。」のように入力するか、空欄にしてください。")
+        self.pasted.speeches += read.speeches
+        self.pasted.notes += read.notes
+        return read.speeches
+
+    def _read_under(self, section: Section, check: SpeakerCheck) -> None:
+        """Keep the text in its section, whatever title stands in it; another item's title is only pointed out."""
+        for speech in self._read(f"said-{section.key}", check):
+            if speech.item not in (None, section.item):
+                self.strayed.append(f"「{speech.item}」の件名に続く発言も、入力した欄「{section.title}」に入れました。")
+            speech.item, speech.opens = section.item, section.key == OPENING
 
     def arguments(self) -> dict[str, Any]:
         """The arguments of `save_minutes`."""
@@ -170,12 +228,17 @@ class MinutesEditorForm(WardForm):
             if row not in removed and self._is_changed(f"shown-{row.pk}", [f"{name}-{row.pk}" for name in _PARTS]):
                 values = {name: given[f"{name}-{row.pk}"] for name in _PARTS}
                 edited[row] = values | {"item": self.items.get(values["item"])}
+        stored = {name: getattr(self.minutes, name) for name in HEADINGS}
+        typed = {name: given[name] for name in HEADINGS} if self._is_changed("shown", HEADINGS) else stored
+        headings = typed | {"ward_side": stored["ward_side"]}  # That one is written through the meeting.
         return {
-            "headings": {name: given[name] for name in HEADINGS} if self._is_changed("shown", HEADINGS) else None,
+            "headings": None if headings == stored else headings,
+            "ward_side": None if self.titles == titles_in(stored["ward_side"]) else self.titles,
+            "explainers": self.explainers,
             "edited": edited,
             "removed": removed,
             "pasted": self.pasted.speeches,
-            "after": next((row for row in self.utterances if row.pk == given["after"]), None),
+            "after": given["after"],
             "token": given["token"],
         }
 

@@ -146,7 +146,9 @@ def _read(stretches: list[tuple[int, Role, str]], doubts: list[Doubt]) -> Attend
                 doubts.append(Doubt(number, part, "委員ではなく、職員の職名として読みました。"))
             else:
                 is_absent = group == Role.ABSENT or bool(re.search("[（(]欠席?[）)]", part))
-                _add(found, _names(part, number, doubts), is_absent, number, doubts)
+                has_title = bool(_ROLES.search(fold(text if "\t" in text else part)))  # A table has a cell for it.
+                names = [replace(name, line=number, has_title=has_title) for name in _names(part, number, doubts)]
+                _add(found, names, is_absent, number, doubts)
     found.printed = _printed(printed[Role.ATTENDEES], printed[Role.ABSENT])
     counts = [int(count) for text in printed[Role.ATTENDEES] for count in _COUNT.findall(text)]
     if counts and found.members and not {len(found.members), len(found.members) + len(found.officials)} & {*counts}:

@@ -100,6 +100,10 @@ class Speakers:
         is_short = bare != key and any(member.startswith(tuple(names)) for member in self.members)
         return (is_short or bool(names & self.members)) and key not in self.officials
 
+    def knows(self, label: str) -> bool:
+        """Say whether the label is a usual role or names somebody who is listed."""
+        return self._standing(label) == "known"
+
     def _standing(self, label: str) -> str:
         key = fold(label)
         base = re.sub(r"\(.*\)", "", key)

@@ -14,6 +14,7 @@ from councils.minutes.importing.shapes import ENDS, Doubt, Item, Weight, is_cut,
 from councils.minutes.importing.speakers import PARTICLE, Speakers, Turn
 
 MEMBER_NAMED = "委員の氏名です。そのまま取り込みます。公開の前に確認してください。"
+UNLISTED, UNLISTED_TITLE = "出席者にない発言者です。", "出席者にない職名または氏名です。"
 _LABEL_WIDTH = 15
 _MARKED = ("bracket", "tab", "bullet", "colon", "joined")
 _DIRECTION = re.compile(r"[（(＜<〔【《].*[）)＞>〕】》]")  # （異議なし）
@@ -205,10 +206,10 @@ class SpeechReader:
         if turn.standing == "other":
             is_alone = not turn.text and (turn.style == "plain" or self._is_boundary(at + 1) or not self.speaker)
             opens = is_usual and not is_alone and not heading_of(line.value)
-            question, weight = "出席者にない発言者です。", Weight.RISKY
+            question, weight = UNLISTED, Weight.RISKY
         elif turn.standing == "official":
             opens = is_usual or turn.style in _MARKED
-            question = "" if turn.label in self.asked else "出席者にない職名または氏名です。"
+            question = "" if turn.label in self.asked else UNLISTED_TITLE
         else:
             opens = is_usual or turn.style in _MARKED or len(turn.label) > 1
             question = "" if is_usual else "ほかと書き方が異なりますが、発言者として読みました。"

@@ -12,10 +12,10 @@ from councils.meetings import notifications
 from councils.meetings.locks import locked_minutes
 from councils.meetings.services.attendance import name_ward_side
 from councils.minutes import editions
-from councils.minutes.changes import minutes_changes, outdated_chairs, outdated_headings
-from councils.minutes.drafting import headings_of, skeleton_of
+from councils.minutes.changes import minutes_changes, outdated_headings
+from councils.minutes.drafting import headings_of
 from councils.minutes.marks import unresolved
-from councils.minutes.services.results import redraft_lines
+from councils.minutes.services.results import redraft_lines, replace_invented_lines
 from councils.minutes.sheets import CODE
 from councils.models import (
     CorrectionStatus,
@@ -24,7 +24,6 @@ from councils.models import (
     Minutes,
     MinutesCorrection,
     MinutesStatus,
-    Utterance,
 )
 from councils.models.minutes import HEADINGS
 from dispatches.services import approvals, issues
@@ -77,19 +76,17 @@ class MeetingNotOverError(DomainError):
 
 @transaction.atomic
 def begin_minutes(meeting: Meeting, *, actor: Actor) -> Minutes:
-    """会議要録の作成: headings and the frame of the utterances from what the meeting's pages know; once a meeting."""
+    """会議要録の作成: headings and the lines of the record from what the meeting's pages know; once a meeting."""
     rules.require(actor, "begin_minutes", meeting)
     if (there := Minutes.objects.filter(meeting=meeting).first()) is not None:
         return there
     meeting = Meeting.objects.select_related("body", "term").get(pk=meeting.pk)  # the caller's may be outdated
-    minutes = Minutes(meeting=meeting, **headings_of(meeting))
+    minutes = Minutes(meeting=meeting, follows_record=True, **headings_of(meeting))
     try:
         minutes.store_as(actor, action="begin_minutes")
     except IntegrityError:  # two clicks at the same moment
         return Minutes.objects.get(meeting=meeting)
-    for position, line in enumerate(skeleton_of(meeting)):
-        row = Utterance(minutes=minutes, position=position, **line)
-        row.store_as(actor, action="begin_minutes")
+    redraft_lines(minutes, actor)
     return minutes
 
 
@@ -105,11 +102,10 @@ def edit_minutes(minutes: Minutes, *, values: Mapping[str, Any], lock: int, acto
 def refresh_minutes(minutes: Minutes, *, actor: Actor) -> Minutes:
     """What nobody typed follows the meeting. Settled minutes are returned, to be checked again."""
     minutes = locked_minutes(minutes, actor, "refresh_minutes")
+    replace_invented_lines(minutes, actor)
     if (found := minutes_changes(minutes)) and minutes.settled_on:
         minutes = return_minutes(minutes, reason=summary(found)[:500], actor=actor)
     redraft_lines(minutes, actor)
-    for row, speaker in outdated_chairs(minutes).items():
-        row.store_as(actor, action="refresh_minutes", speaker=speaker, lock=row.lock + 1)
     if not (headings := outdated_headings(minutes)):
         return minutes
     minutes.check_lock(minutes.lock)  # whoever has them open sees that they changed
@@ -143,6 +139,7 @@ def settle_minutes(minutes: Minutes, *, actor: Actor, reason: str = "", ward_sid
     if ward_side:
         name_ward_side(minutes.meeting, ward_side, actor=actor)
         minutes.ward_side = "、".join(ward_side)
+    redraft_lines(minutes, actor)
     minutes.settled_on = timezone.localdate()
     minutes.store_as(actor, action="settle_minutes", reason=reason, status=MinutesStatus.SETTLED)
     issued.keep(CODE, minutes, actor=actor)
@@ -252,7 +249,7 @@ def update_headings(
 def marks_left(minutes: Minutes) -> list[str]:
     """未確認の印 in the headings and utterances."""
     texts = [getattr(minutes, name) for name in HEADINGS]
-    texts += minutes.utterances.filter(is_removed=False).values_list("text", flat=True)
+    texts += minutes.utterances.filter(is_removed=False, kind="").values_list("text", flat=True)
     return [mark for text in texts for mark in unresolved(text)]
 
 

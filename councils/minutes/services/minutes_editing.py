@@ -6,11 +6,14 @@ from uuid import UUID
 
 from django.db import transaction
 
-from councils.minutes.drafting import is_result_line
+from councils.meetings.locks import lock_meeting
 from councils.minutes.services.minutes import edit_minutes, locked
+from councils.minutes.services.results import redraft_lines
 from councils.minutes.services.utterances import edit_utterance, remove_utterance, write_utterance
+from councils.minutes.services.ward_side import ACTION, name_ward_speakers
 from councils.minutes.transcript import Speech
-from councils.models import AgendaItem, Minutes, Utterance
+from councils.models import Minutes, Utterance
+from councils.models.minutes import LineKind
 from history.once import once
 from history.writing import Actor
 from organization import rules
@@ -27,21 +30,33 @@ def save_minutes(
     pasted: Sequence[Speech] = (),
     after: Utterance | None = None,
     token: UUID | None = None,
+    ward_side: Sequence[str] | None = None,
+    explainers: Mapping[int, str] | None = None,
 ) -> list[Utterance]:
     """All of it or nothing; returns the utterances that were added. The rows carry the locks that they were read with.
 
     `pasted` goes behind `after`, else each speech to its item. The same `token` again adds nothing.
+    `ward_side` and `explainers` go into the meeting's record.
     Raises StaleEdit, AlreadySent, MemberNamed, ValidationError.
     """
+    lock_meeting(minutes.meeting)  # The meeting is always locked before its minutes.
     rules.require(actor, "save_minutes", locked(minutes))
     if headings is not None:
         edit_minutes(minutes, values=headings, lock=minutes.lock, actor=actor)
+    if ward_side is not None or explainers:
+        name_ward_speakers(minutes.meeting, titles=ward_side, explainers=explainers, actor=actor)
+    minutes = locked(minutes)
+    if ward_side is not None and (text := "、".join(ward_side)) != minutes.ward_side:
+        minutes.store_as(actor, action=ACTION, ward_side=text)
     for row, values in (edited or {}).items():
         edit_utterance(row, lock=row.lock, actor=actor, **values)
+    redraft_lines(minutes, actor)
     is_repeated = bool(pasted and token) and Utterance.objects.filter(token=token).exists()
     added = _insert(minutes, pasted, after, token, actor) if pasted else []
     for row in Utterance.objects.filter(minutes=minutes, pk__in=[one.pk for one in removed]):
         remove_utterance(row, actor=actor)
+    if added:
+        redraft_lines(minutes, actor)
     return [] if is_repeated else added
 
 
@@ -52,7 +67,10 @@ def _insert(
     if token is not None and (first := Utterance.objects.filter(token=token).first()):
         return [first]
     rows = list(minutes.utterances.filter(is_removed=False))
-    added = [Utterance(minutes=minutes, **vars(speech)) for speech in pasted]
+    added = [
+        Utterance(minutes=minutes, speaker=one.speaker, text=one.text, item=one.item, remark=one.remark)
+        for one in pasted
+    ]
     added[0].token = token
     if after is not None and after in rows:
         at = rows.index(after) + 1
@@ -61,7 +79,8 @@ def _insert(
             item = row.item = row.item or item
         rows[at:at] = added
     else:
-        rows = _merged(rows, added)
+        for speech, row in zip(pasted, added, strict=True):
+            rows.insert(_place_for(speech, rows), row)
     for position, row in enumerate(rows):
         if row.pk is None:
             row.position = position
@@ -72,24 +91,10 @@ def _insert(
     return added
 
 
-def _merged(rows: list[Utterance], added: list[Utterance]) -> list[Utterance]:
-    """The pasted order is kept. A text without any title goes to the end; words before the first title, to the top."""
-    if not any(row.item for row in added):
-        return [*rows, *added]
-    at, last = 0, None
-    for row in added:
-        if row.item is None or row.item != last:
-            at = max(at, _place_for(row.item, rows))
-        rows.insert(at, row)
-        at, last = at + 1, row.item
-    return rows
-
-
-def _place_for(item: AgendaItem | None, rows: Sequence[Utterance]) -> int:
-    """Behind what is there of the item, and before its result."""
-    if item is None:
-        return next((at for at, row in enumerate(rows) if row.item_id), len(rows))
-    own = [at for at, row in enumerate(rows) if row.item_id == item.pk]
-    if not own:
-        return 0
-    return own[-1] if is_result_line(rows[own[-1]].text) else own[-1] + 1
+def _place_for(speech: Speech, rows: Sequence[Utterance]) -> int:
+    """Return the place behind what was said about the item, and before its result."""
+    of_items = [at for at, row in enumerate(rows) if row.item_id]
+    if speech.item is None:
+        return of_items[0] if speech.opens and of_items else len(rows)
+    own = [at for at in of_items if rows[at].item_id == speech.item.pk and rows[at].kind != LineKind.RESULT]
+    return max(own or of_items, default=len(rows) - 1) + 1

@@ -1,37 +1,38 @@
-"""Brings the drafted lines of minutes into step with the meeting's results."""
+"""Stores the lines that minutes print from the meeting's record."""
 
-from councils.minutes.drafting import is_explanation
-from councils.minutes.results import outdated_lines
-from councils.models import Minutes, Utterance
+from councils.minutes.arrangement import arranged, words_of
+from councils.minutes.results import invented_lines
+from councils.models import Minutes
 from history.writing import Actor
 
 _ACTION = "refresh_minutes"
 
 
 def redraft_lines(minutes: Minutes, actor: Actor) -> None:
-    """The caller has locked the minutes."""
-    stale, missing = outdated_lines(minutes)
-    if not stale and not missing:
+    """Make the rows say what the draft shows, in its order. The caller has locked the minutes."""
+    if minutes.settled_on or not minutes.follows_record:
         return
-    rows = list(minutes.utterances.filter(is_removed=False))
-    for line in missing:
-        line.remark = "会議の記録から追加しました。入力済みの発言と重複する場合は、削除してください。"
-        rows.insert(_place_of(line, rows), line)
-    for row in stale:
-        rows.remove(row)
-        row.store_as(actor, action=_ACTION, is_removed=True, lock=row.lock + 1)
-    for position, row in enumerate(rows):
-        if row.pk is None:
-            row.store_as(actor, action=_ACTION, position=position)
+    stored = {(row.item_id, row.kind): row for row in minutes.utterances.filter(is_removed=False).exclude(kind="")}
+    for position, line in enumerate(arranged(minutes)):
+        row = stored.pop((line.item_id, line.kind), line)
+        if row.pk is None or words_of(row) != words_of(line):
+            row.store_as(
+                actor, action=_ACTION, minutes=minutes, position=position, speaker=line.speaker, text=line.text
+            )
         elif row.position != position:
-            # Under the other action, a typed speaker would pass for a drafted one.
-            row.store_as(actor, action="move_utterance", position=position)
+            row.position = position
+            row.save_as(actor, action="move_utterance")
+    for row in stored.values():
+        # A removed row that keeps its kind was struck out by a person, and would not be drafted again.
+        row.kind, row.is_removed = "", True
+        row.save_as(actor, action=_ACTION)
 
 
-def _place_of(line: Utterance, rows: list[Utterance]) -> int:
-    places = [place for place, row in enumerate(rows) if row.item_id == line.item_id]
-    if not places:
-        return len(rows)
-    if is_explanation(line.text):
-        return places[0]
-    return places[-1] + 1
+def replace_invented_lines(minutes: Minutes, actor: Actor) -> None:
+    """Give a draft of an earlier release the record's lines for its invented ones. The caller has locked it."""
+    if not (invented := list(invented_lines(minutes))):
+        return
+    minutes.store_as(actor, action=_ACTION, follows_record=True)
+    redraft_lines(minutes, actor)  # While they stand, they tell the opening from the close.
+    for row in minutes.utterances.filter(pk__in=[line.pk for line in invented]):
+        row.store_as(actor, action=_ACTION, is_removed=True, lock=row.lock + 1)

@@ -85,6 +85,7 @@ def edit_utterance(
     utterance = Utterance.objects.select_related("minutes__meeting").get(pk=utterance.pk)
     utterance.check_lock(lock)
     utterance.speaker, utterance.text, utterance.item, utterance.remark = speaker, text, item, remark
+    utterance.kind = ""  # The words are now a person's, and no longer follow the record.
     return write_utterance(utterance, actor, "edit_utterance")
 
 

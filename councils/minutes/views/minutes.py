@@ -13,6 +13,8 @@ from common.text import row_number
 from common.views import go_to
 from councils.meetings.sections import meeting_frame
 from councils.meetings.views.steps import MeetingActionView, MeetingFormView, find_meeting
+from councils.minutes.absentees import absentees
+from councils.minutes.arrangement import arranged
 from councils.minutes.changes import minutes_changes
 from councils.minutes.forms.minutes import (
     AddUtteranceForm,
@@ -108,7 +110,7 @@ class AddUtteranceView(MinutesFormView):
 
     def get_explanation(self) -> str:
         after = self.after
-        return f"（{after.speaker}）{after.text[:60]}… の後に追加します。" if after else "末尾に追加します。"
+        return f"{after}{after.text[:60]}… の後に追加します。" if after else "末尾に追加します。"
 
     def get_initial(self) -> dict[str, Any]:
         before = self.after or self.object.utterances.filter(is_removed=False).last()
@@ -158,7 +160,7 @@ class MoveUtteranceView(UtteranceMixin, ActionView):
 
 class RemoveUtteranceView(UtteranceMixin, ActionView):
     service = utterances.remove_utterance
-    success_message = "（{object.speaker}）の発言を削除しました。削除した内容は変更履歴に残ります。"
+    success_message = "{object}の発言を削除しました。削除した内容は変更履歴に残ります。"
 
 
 class RefreshMinutesView(ActionView):
@@ -199,13 +201,15 @@ class SettleMinutesView(MinutesFormView):
     def get_explanation(self) -> str:
         """Open marks need a reason to stay."""
         marks = services.marks_left(self.object)
-        about = f"未確認の箇所があります：{'、'.join(marks)}" if marks else "未確認の箇所はありません。"
+        about = f"未確認の箇所があります：{'、'.join(marks)}　" if marks else ""
+        if absent := absentees(self.object, arranged(self.object)):
+            about += f"出席者にない発言者があります：{'、'.join(absent)}　"
         if count := services.beside_closed(self.object):
-            about += f"　非公開の議題の後に、議題が未選択の発言が{count}件あります。"
+            about += f"非公開の議題の後に、議題が未選択の発言が{count}件あります。"
             about += "確定して公開すると、誰でも閲覧できます。"
         if services.lacks_ward_side(self.object):
-            about += localize("　区側の出席者が未入力です。候補を確認してください。記載しない場合は、空欄にします。")
-        return about
+            about += localize("区側の出席者が未入力です。記載しない場合は、空欄のまま確定します。")
+        return about.strip()
 
 
 class PublishMinutesView(ActionView):

@@ -3,7 +3,6 @@
 from typing import Any
 
 from django.contrib import messages
-from django.core.paginator import Page, Paginator
 from django.db.models import Exists, OuterRef
 from django.http import HttpResponse
 from django.urls import reverse
@@ -14,9 +13,11 @@ from councils.meetings.discrepancies import of_minutes
 from councils.meetings.notifications import reviewers
 from councils.meetings.sections import meeting_frame
 from councils.minutes import editions
+from councils.minutes.absentees import absentees
+from councils.minutes.arrangement import arranged
 from councils.minutes.changes import minutes_changes
-from councils.minutes.drafting import is_drafted
 from councils.minutes.forms.minutes_editor import MinutesEditorForm
+from councils.minutes.results import invented_lines
 from councils.minutes.services import minutes as services
 from councils.minutes.services import minutes_editing
 from councils.minutes.services.utterances import move_utterance
@@ -33,7 +34,6 @@ SECTION = "meeting_minutes"
 MINUTES = Minutes.objects.select_related("meeting__body", "meeting__term", "imported_from").annotate(
     has_corrections=Exists(MinutesCorrection.objects.filter(minutes=OuterRef("pk")))  # spares most pages two queries
 )
-PER_PAGE = 500  # six fields each, within DATA_UPLOAD_MAX_NUMBER_FIELDS
 _ACTIONS = [
     "save_minutes", "send_minutes", "settle_minutes", "publish_minutes", "return_minutes", "correct_minutes",
     "republish_minutes", "abandon_minutes_correction", "unpublish_minutes", "edit_correction_note",
@@ -51,12 +51,12 @@ def view_minutes(request: SignedInRequest, pk: int) -> HttpResponse:
 def save_minutes(request: SignedInRequest, pk: int) -> HttpResponse:
     """Saves the editor, and then does what the pressed button says: move an utterance, send or settle."""
     minutes = rules.find(MINUTES, request.user, "save_minutes", pk=pk)
-    page = _utterances(request, minutes)
-    form = MinutesEditorForm(request.POST, minutes=minutes, utterances=list(page), first=page.start_index())
+    form = MinutesEditorForm(request.POST, minutes=minutes, page=request.GET.get("page"))
     if form.is_valid():
         with refusals_in(form):
             added = minutes_editing.save_minutes(minutes, actor=request.user, **form.arguments())
-            return go_to(request, _go_on(request, minutes, page, _report(request, form, added)))
+            minutes.refresh_from_db()
+            return go_to(request, _go_on(request, form, added, has_doubts=_report(request, form, added)))
     return _page(request, minutes, form)
 
 
@@ -70,22 +70,25 @@ def sent_message(sender: User) -> str:
 
 
 def _report(request: SignedInRequest, form: MinutesEditorForm, added: list[Utterance]) -> bool:
-    """Say what became of the transcript; returns whether somebody has to look at it."""
-    if not added:
-        return False
-    messages.success(request, f"発言を{len(added)}件追加しました。{''.join(form.pasted.notes)}")
-    doubts = []
+    """Say what became of the pasted text and which speaker is newly absent; return whether either needs a look."""
+    if added:
+        messages.success(request, f"発言を{len(added)}件追加しました。{''.join(dict.fromkeys(form.pasted.notes))}")
+    doubts = list(dict.fromkeys(form.strayed))
     if count := sum(bool(row.remark) for row in added):
         doubts.append(f"発言者や区切りの確認が必要な発言が{count}件あります。各発言の注記を確認してください。")
-    closed = [line.item for line in form.lines if not line.item.is_public]
-    if unseen := [f"「{item}」" for item in closed if all(row.item != item for row in added)]:
+    absent = absentees(form.minutes, arranged(form.minutes))
+    if new := [f"「{label}」" for label in absent if label not in form.absent]:
+        doubts.append(f"{''.join(new)}は、出席者にありません。発言者か出席者を確認してください。")
+    closed = [line.item for line in form.lines if not line.item.is_public and form.cleaned_data["transcript"]]
+    if added and (unseen := [f"「{item}」" for item in closed if all(row.item != item for row in added)]):
         doubts.append(f"非公開の議題{''.join(unseen)}に振り分けた発言はありません。各発言の議題を確認してください。")
     if doubts:
         messages.warning(request, "".join(doubts))
     return bool(doubts)
 
 
-def _go_on(request: SignedInRequest, minutes: Minutes, page: Page, has_doubts: bool) -> str:
+def _go_on(request: SignedInRequest, form: MinutesEditorForm, added: list[Utterance], *, has_doubts: bool) -> str:
+    minutes, page = form.minutes, form.page
     here = minutes.get_absolute_url() + (f"?page={page.number}" if page.number > 1 else "")
     then, _, key = request.POST.get("then", "").partition("-")
     moved = next((row for row in page.object_list if str(row.pk) == key), None)
@@ -93,13 +96,14 @@ def _go_on(request: SignedInRequest, minutes: Minutes, page: Page, has_doubts: b
         if then in ("up", "down") and moved and minutes.utterances.filter(pk=moved.pk, is_removed=False).exists():
             move_utterance(moved, up=then == "up", actor=request.user)
             return f"{here}#said-{moved.pk}"
+        if then == "add" and moved:
+            return f"{reverse('add_utterance', args=[minutes.pk])}?after={moved.pk}"
         if then in ("send", "settle") and has_doubts:
             messages.warning(request, "保存のみ行いました。確認後に、もう一度操作してください。")
         elif then == "send":
             services.send_minutes(minutes, actor=request.user)
             messages.success(request, sent_message(request.user))
         elif then == "settle":
-            minutes.refresh_from_db()
             # What has changed is refused here, on the page that has 最新の内容を反映.
             if (services.needs_reason(minutes) or services.lacks_ward_side(minutes)) and not minutes_changes(minutes):
                 return reverse("settle_minutes", args=[minutes.pk]) + ("?then=submit" if key == "submit" else "")
@@ -107,14 +111,9 @@ def _go_on(request: SignedInRequest, minutes: Minutes, page: Page, has_doubts: b
             messages.success(request, "会議要録を確定しました。")
             if key == "submit":
                 ask_approval(request, services.PAPER_KIND, minutes)
-        elif not request.POST.get("transcript", "").strip():
+        elif not added:
             messages.success(request, "保存しました。")
     return here
-
-
-def _utterances(request: SignedInRequest, minutes: Minutes) -> Page:
-    rows = list(minutes.utterances.filter(is_removed=False).select_related("item"))
-    return Paginator(rows, PER_PAGE).get_page(request.GET.get("page"))
 
 
 def _page(request: SignedInRequest, minutes: Any, form: MinutesEditorForm | None = None) -> HttpResponse:
@@ -122,7 +121,7 @@ def _page(request: SignedInRequest, minutes: Any, form: MinutesEditorForm | None
     correction = (
         editions.pending_correction(minutes) if minutes.has_corrections and "unpublish_minutes" in may else None
     )
-    changes = minutes_changes(minutes, with_offers=True) if "refresh_minutes" in may else []
+    changes = minutes_changes(minutes) if "refresh_minutes" in may else []
     context: dict[str, Any] = {
         **meeting_frame(minutes.meeting, request.user, SECTION),
         "minutes": minutes,
@@ -130,7 +129,6 @@ def _page(request: SignedInRequest, minutes: Any, form: MinutesEditorForm | None
         "correction": correction,
         "corrections": editions.published_corrections(minutes) if minutes.has_corrections else (),
         "changes": changes,
-        "is_held_back": bool(changes and minutes_changes(minutes)),
         "discrepancies": of_minutes(minutes.meeting),
     }
     if "save_minutes" not in may:
@@ -139,11 +137,9 @@ def _page(request: SignedInRequest, minutes: Any, form: MinutesEditorForm | None
         context["fragment"] = sheet_html(CODE, minutes)
         context["unpublishable"] = services.publication_refusal(minutes.meeting) if is_settled else None
         return answer_form(request, "councils/minutes.html", context, invalid=form is not None)
-    page = _utterances(request, minutes)
     context |= {
-        "form": form or MinutesEditorForm(minutes=minutes, utterances=list(page), first=page.start_index()),
-        "page": page,
-        "has_speech": not all(is_drafted(row.text) for row in page.paginator.object_list),
+        "form": form or MinutesEditorForm(minutes=minutes, page=request.GET.get("page")),
+        "has_invented_lines": not changes and invented_lines(minutes).exists(),
         "may_note": rules.may_on(request.user, "create_followup", minutes.meeting),
         "marks": services.marks_left(minutes),
     }

@@ -1,0 +1,28 @@
+"""Finds the speakers of minutes who are not among those present, by the attendance as it stands now."""
+
+from collections.abc import Iterable
+
+from councils.meetings.services.attendance import office_holders
+from councils.minutes.drafting import ward_side_of
+from councils.minutes.importing.shapes import NOBODY, Name
+from councils.minutes.importing.speakers import Speakers
+from councils.minutes.offers import titles_in
+from councils.models import Meeting, Minutes, Office, Utterance
+
+
+def speakers_of(meeting: Meeting, titles: Iterable[str] = ()) -> Speakers:
+    """Return who may speak: the usual roles, the members, the 区側 and `titles`."""
+    members = [row.member for row in meeting.attendances.select_related("appointment__member")]
+    names = [Name(one.surname, one.distinction, one.given_name) for one in members]
+    return Speakers(names, [*ward_side_of(meeting), *titles])
+
+
+def absentees(minutes: Minutes, rows: Iterable[Utterance]) -> list[str]:
+    """Return those speakers of `rows` in their order. Nobody attends a written meeting, so it has none."""
+    meeting = minutes.meeting
+    labels = dict.fromkeys(label for row in rows for label in titles_in(row.speaker))
+    if meeting.is_written or not labels:
+        return []
+    present = speakers_of(meeting, [NOBODY, *titles_in(minutes.ward_side)])
+    away = [Office(office).label for office, row in office_holders(meeting).items() if row.came is False]
+    return [label for label in labels if label in away or not present.knows(label)]

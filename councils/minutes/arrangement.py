@@ -1,0 +1,96 @@
+"""The order of minutes: what was said stands under its item, between the lines of the meeting's record."""
+
+from collections import defaultdict
+from collections.abc import Sequence
+from dataclasses import dataclass, field
+
+from councils.agenda import agenda
+from councils.agenda.agenda import Line
+from councils.agenda.numbering import rule_of
+from councils.minutes.drafting import heading_of, lines_after, lines_before
+from councils.models import AgendaItem, Meeting, Minutes, Utterance
+from councils.models.minutes import LineKind
+
+OPENING, CLOSING = "opening", "closing"
+
+
+@dataclass
+class Section:
+    """A stretch of the minutes. `key` names the place for more speech: OPENING, CLOSING, an item's key, or none."""
+
+    key: str
+    title: str
+    item: AgendaItem | None = None
+    speech: list[Utterance] = field(default_factory=list)
+    results: list[Utterance] = field(default_factory=list)
+
+
+def agenda_lines(meeting: Meeting) -> list[Line]:
+    """Return the items of the agenda in their order."""
+    return [line for part in agenda.read(meeting) for line in part.lines]
+
+
+def arranged(minutes: Minutes, lines: Sequence[Line] | None = None) -> list[Utterance]:
+    """Return the rows as they print. Until they are settled, the record's lines are the present ones, unsaved."""
+    stored = list(minutes.utterances.select_related("item"))
+    rows = [row for row in stored if not row.is_removed]
+    if minutes.settled_on or not minutes.follows_record:
+        return rows
+    lines = agenda_lines(minutes.meeting) if lines is None else lines
+    speech: dict[int, list[Utterance]] = defaultdict(list)
+    for row in rows:
+        if row.item_id and not row.kind:
+            speech[row.item_id].append(row)
+    approval_word = rule_of(minutes.meeting.body, minutes.meeting.held_on).approval_word
+    between = _between_items(rows)
+    found = between.pop(OPENING, [])
+    for line in lines:
+        found += lines_before(line)
+        found += speech.pop(line.item.pk, [])
+        found += lines_after(line, lines, approval_word)
+        found += between.pop(str(line.item.pk), [])
+    # What is left was said about items that have since been taken off the agenda, or at the close.
+    for rest in (*speech.values(), *between.values()):
+        found += rest
+    struck = {words_of(row) for row in stored if row.kind and row.is_removed}
+    return [row for row in found if words_of(row) not in struck]
+
+
+def words_of(row: Utterance) -> tuple[int | None, str, str, str]:
+    """Return all that is printed of a row."""
+    return row.item_id, row.kind, row.speaker, row.text
+
+
+def _between_items(rows: Sequence[Utterance]) -> dict[str, list[Utterance]]:
+    """Group the speech without an item by the item that it follows; that behind the last one is the close."""
+    starts = [row for row in rows if row.kind == LineKind.HEADING] or [row for row in rows if row.item_id]
+    keys = {row.pk: CLOSING if row is starts[-1] else str(row.item_id) for row in starts}
+    found: dict[str, list[Utterance]] = defaultdict(list)
+    key = OPENING
+    for row in rows:
+        key = keys.get(row.pk, key)
+        if row.item_id is None:
+            found[key].append(row)
+    return found
+
+
+def sections_of(rows: Sequence[Utterance], lines: Sequence[Line]) -> list[Section]:
+    """Divide arranged rows wherever the item changes. The opening, every item and the close have a section."""
+    titles = {line.item.pk: heading_of(line) for line in lines}
+    found = [Section(OPENING, "開会")]
+    for row in rows:
+        if row.kind == LineKind.RESULT:
+            found[-1].results.append(row)
+            continue
+        if row.item != found[-1].item:
+            found.append(Section("", titles.get(row.item.pk, row.item.title) if row.item else "議題の間", row.item))
+        if not row.kind:
+            found[-1].speech.append(row)
+    closing = found.pop() if len(found) > 1 and found[-1].item is None else Section("", "")
+    closing.key, closing.title = CLOSING, "閉会"
+    last = {section.item.pk: section for section in found if section.item}
+    for line in lines:
+        if line.item.pk not in last:
+            found.append(Section("", titles[line.item.pk], line.item))
+        last.get(line.item.pk, found[-1]).key = str(line.item.pk)
+    return [*found, closing]

@@ -1,0 +1,109 @@
+"""The fields for 区側の出席者 and the items' explainers. Likely titles stand beside them, with nothing chosen."""
+
+from collections.abc import Iterable, Sequence
+from typing import Any
+
+from django import forms
+
+from common.forms import WardForm
+from common.municipality import localize_lazy
+from common.validators import long_text
+from councils.minutes.drafting import ward_side_of
+from councils.minutes.offers import explainers_of, heads_of, regulars_of, titles_in
+from councils.models import AgendaItem, Meeting
+from web.forms import text_box
+
+_MAX_EXPLAINER, _MAX_TITLE = 60, 80
+
+
+class OfferField(forms.MultipleChoiceField):
+    """Offered titles to tick. One that is no longer on offer when the page comes back counts like a typed one."""
+
+    def __init__(self, label: str, titles: Iterable[str]) -> None:
+        choices = [(title, title) for title in dict.fromkeys(titles)]
+        super().__init__(label=label, choices=choices, required=False, widget=forms.CheckboxSelectMultiple)
+
+    def valid_value(self, value: Any) -> bool:
+        return True
+
+
+class SpeakerFieldsForm(WardForm):
+    """What the forms share that ask who was there for the ward."""
+
+    explained: Sequence[AgendaItem] = ()
+
+    def add_offers(
+        self, meeting: Meeting, items: Sequence[AgendaItem], named: Sequence[str], *, speakers: Sequence[str] = ()
+    ) -> None:
+        """Offer the regulars, the items' heads and explainers, and `speakers`, unless they are `named` already."""
+        self.heads = heads_of(items)
+        likely = [*regulars_of(meeting), *self.heads.values(), *explainers_of(items), *speakers]
+        self.offered = [title for title in likely if title not in named]
+        self.fields["attending"] = OfferField("出席者の候補", self.offered)
+
+    def add_explainers(self, items: Sequence[AgendaItem]) -> None:
+        """Add a field for each item, after `add_offers`. Only one that this user changed is written."""
+        self.explained = items
+        for item in items:
+            self.fields[f"explainer-{item.pk}"] = forms.CharField(
+                label=f"「{item}」の説明者",
+                required=False,
+                max_length=_MAX_EXPLAINER,
+                initial=item.explainer,
+                show_hidden_initial=True,
+                widget=forms.TextInput(attrs={"autocomplete": "off", "aria-label": f"説明者：{item}"}),
+            )
+            heads = [] if item.explainer else [self.heads[name] for name in item.presenter_names]
+            self.fields[f"explaining-{item.pk}"] = OfferField(f"「{item}」の説明者の候補", heads)
+        self.fields["explainers_attended"] = forms.BooleanField(label="説明者を出席者に加える", required=False)
+
+    def explainer_fields(self, item: AgendaItem) -> dict[str, Any]:
+        """Return what `councils/_explainer.html` shows."""
+        return {"item": item, "typed": self[f"explainer-{item.pk}"], "offers": self[f"explaining-{item.pk}"]}
+
+    def clean_speakers(self, name: str) -> None:
+        """Join what was ticked to what was typed, as `explainers` and `titles`. `name` is the field of the 区側."""
+        given = self.cleaned_data
+        self.explainers: dict[int, str] = {}
+        self.titles = [*titles_in(given.get(name, "")), *given.get("attending", [])]
+        for item in self.explained:
+            typed, ticked = f"explainer-{item.pk}", given.get(f"explaining-{item.pk}", [])
+            if typed in given and (ticked or typed in self.changed_data):
+                self.explainers[item.pk] = "、".join(dict.fromkeys([*ticked, *titles_in(given[typed])]))
+            if given.get("explainers_attended"):
+                self.titles += titles_in(self.explainers.get(item.pk, item.explainer))
+        self.titles = list(dict.fromkeys(self.titles))
+        if name in self.changed_data and any(len(title) > _MAX_TITLE for title in self.titles):
+            self.add_error(name, f"1つの職名は{_MAX_TITLE}字までです。職名の間は「、」で区切ってください。")
+
+
+class WardSpeakersForm(SpeakerFieldsForm):
+    """区側の出席者 and every item's explainer, on the day or afterwards."""
+
+    def __init__(self, *args: Any, meeting: Meeting, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        self.meeting, self.named = meeting, ward_side_of(meeting)
+        items = list(meeting.items.filter(is_removed=False))
+        self.fields["titles"] = text_box(
+            localize_lazy("区側の出席者"),
+            rows=2,
+            required=False,
+            validators=[long_text],
+            help_text="職名を「、」で区切ります。",
+        )
+        self.initial["titles"] = "、".join(self.named)
+        self.add_offers(meeting, items, self.named)
+        self.add_explainers(items)
+
+    @property
+    def explainer_rows(self) -> list[dict[str, Any]]:
+        """Return the fields of each item."""
+        return [self.explainer_fields(item) for item in self.explained]
+
+    def clean(self) -> dict[str, Any]:
+        self.clean_speakers("titles")
+        return self.cleaned_data
+
+    def arguments(self) -> dict[str, Any]:
+        """Return the arguments of `name_ward_speakers`."""
+        return {"titles": self.titles, "explainers": self.explainers}

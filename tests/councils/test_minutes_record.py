@@ -1,0 +1,207 @@
+"""Minutes print what was recorded and entered, and invent no speaker and no sentence."""
+
+from datetime import time
+
+import pytest
+from django.urls import reverse
+from django.utils import timezone
+
+from councils.agenda.services.agenda import add_block, add_item, give_number
+from councils.meetings.services.attendance import record_presence
+from councils.meetings.services.outcomes import record_outcome, settle_items, undo_outcome
+from councils.members.services.members import hold_office
+from councils.minutes import sheets
+from councils.minutes.changes import minutes_changes
+from councils.minutes.drafting import headings_of
+from councils.minutes.services.minutes import begin_minutes, publish_minutes, refresh_minutes
+from councils.minutes.services.minutes_corrections import abandon_minutes_correction, correct_minutes
+from councils.minutes.services.utterances import add_utterance
+from councils.minutes.services.ward_side import name_ward_speakers
+from councils.models import Minutes, Result, Utterance
+from councils.tasks import MinutesToWrite
+from history.facts import FactsChanged
+from history.writing import SYSTEM
+from organization.models import Role
+from tests.councils.minutes import settled
+from tests.councils.sittings import adjourned, sitting, told
+from tests.councils.test_minutes_editor import opened, save
+from tests.organization.factories import person
+from tests.seeds import seed_layouts
+from tests.wards import shared
+
+pytestmark = pytest.mark.django_db
+FIRST, SECOND = "諮問（１）【諮問第１号】基準の見直しについて", "諮問（２）【諮問第２号】財産調査について"
+
+
+def two_consultations():
+    seed_layouts(SYSTEM)
+    meeting = sitting(present=6)
+    block = add_block(meeting, kind="consultation", actor=SYSTEM)
+    for title, presenter in (("基準の見直しについて", "情報公開課"), ("財産調査について", "収納課")):
+        give_number(add_item(block, title=title, presenter=presenter, actor=SYSTEM), actor=SYSTEM)
+    return meeting
+
+
+_rows, meeting = shared(two_consultations)
+_people, staff = shared(lambda: person(Role.SECRETARIAT))
+
+
+@pytest.fixture(autouse=True)
+def _signed_in(client, staff):
+    client.force_login(staff)
+
+
+def lines(values):
+    return [(one["speaker"], "／".join(one["paragraphs"])) for one in values["said"]]
+
+
+def printed(minutes):
+    return lines(sheets.values(Minutes.objects.get(pk=minutes.pk)))
+
+
+def write(client, minutes, **typed):
+    return save(client, minutes, opened(client, minutes) | typed)
+
+
+def test_the_published_minutes_have_the_real_explainer_the_late_member_and_the_corrected_remark(client, staff, meeting):
+    item = meeting.items.last()
+    minutes = begin_minutes(adjourned(meeting), actor=SYSTEM)
+    public = reverse("public_minutes", args=[meeting.token])
+    assert printed(minutes) == [("", FIRST), ("", SECOND)]
+    form = client.get(minutes.get_absolute_url()).context["form"]
+    offers = [*form[f"explaining-{item.pk}"], *form["attending"]]
+    assert [one.choice_label for one in offers] == ["収納課長", "情報公開課長", "収納課長"]
+    assert not any(one.data["selected"] for one in offers)
+
+    speech = "（委員）五年で消しますか。\n（収納係長）はい。"
+    page = write(client, minutes, **{f"explainer-{item.pk}": "収納係長", f"said-{item.pk}": speech})
+    assert "出席者にない発言者：収納係長" in page.text
+    assert "出席者にな" not in write(client, minutes, attending=["収納係長"]).text
+    late = meeting.attendances.last()
+    record_presence(late, came=True, stretches=[(time(10, 30), None)], actor=SYSTEM)
+    client.post(reverse("refresh_minutes", args=[minutes.pk]))
+    remark = minutes.utterances.get(speaker="委員")
+    write(client, minutes, **{f"text-{remark.pk}": "三年で消しますか。", "then": "send"})
+    write(client, minutes, then="settle")
+
+    owed = MinutesToWrite(staff, timezone.localdate(), {})
+    assert (client.get(public).status_code, list(owed.rows())) == (404, [meeting])
+    minutes = publish_minutes(minutes, actor=SYSTEM)
+    assert lines(sheets.public_values(minutes)) == [
+        ("", FIRST), ("", SECOND), ("収納係長", "――― 説明 ―――"), ("委員", "三年で消しますか。"), ("収納係長", "はい。"),
+    ]  # fmt: skip
+    text = client.get(public).text
+    assert (str(late) in text, "課長" in text, "五年" in text, "（）" in text) == (True, False, False, False)
+    assert (minutes.ward_side, list(owed.rows())) == ("収納係長", [])
+
+
+@pytest.mark.parametrize("is_whole", [True, False])
+def test_items_that_are_voted_on_together_keep_their_own_explainers_and_questions(client, meeting, is_whole):
+    first, second = meeting.items.all()
+    settle_items(meeting, [first, second], result="approved", method="hands", in_favour=5, against=1, actor=SYSTEM)
+    ticked = {f"explaining-{first.pk}": "情報公開課長", f"explaining-{second.pk}": "収納課長"}
+    client.post(reverse("name_ward_side", args=[meeting.pk]), ticked | {"explainers_attended": "on"})
+    minutes = begin_minutes(adjourned(meeting), actor=SYSTEM)
+    speech = "財産調査について\n（委員）誰が見ますか。\n（収納課長）職員に限ります。"
+    write(client, minutes, **{"transcript" if is_whole else f"said-{second.pk}": speech, "then": "send"})
+    assert "未確認の箇所はありません" not in client.get(reverse("settle_minutes", args=[minutes.pk])).text
+    write(client, minutes, then="settle")
+    minutes = publish_minutes(minutes, actor=SYSTEM)
+    assert minutes.ward_side == "情報公開課長、収納課長"
+    assert lines(sheets.public_values(minutes)) == [
+        ("", FIRST),
+        ("情報公開課長", "――― 説明 ―――"),
+        ("", SECOND),
+        ("収納課長", "――― 説明 ―――"),
+        ("委員", "誰が見ますか。"),
+        ("収納課長", "職員に限ります。"),
+        ("", "諮問第１号の結果：原案どおり承認／採決：挙手（諮問第２号と一括）、賛成５名、反対１名"),
+        ("", "諮問第２号の結果：原案どおり承認／採決：挙手（諮問第１号と一括）、賛成５名、反対１名"),
+    ]
+
+
+def test_speech_stays_in_the_box_that_it_was_entered_in(client, meeting):
+    first, _ = meeting.items.all()
+    minutes = begin_minutes(meeting, actor=SYSTEM)
+    typed = {
+        "said-closing": "（会長）閉会します。",
+        "said-opening": "（会長）開会します。",
+        f"said-{first.pk}": "財産調査について\n（委員）次の議題にも関わります。",
+    }
+    assert "入力した欄" in write(client, minutes, **typed).text
+    told(meeting)
+    write(client, minutes, **{"said-opening": "（事務局）配布資料を確認します。"})
+    assert [text for _, text in printed(minutes)] == [
+        "開会します。", "配布資料を確認します。", FIRST, "次の議題にも関わります。", SECOND, "報告（１）監査について", "閉会します。",
+    ]  # fmt: skip
+
+
+def test_a_draft_follows_the_results_and_prints_as_a_draft_until_it_is_settled(meeting):
+    item = meeting.items.last()
+    minutes = begin_minutes(meeting, actor=SYSTEM)
+    add_utterance(minutes, speaker="委員", text="賛成です。", item=item, actor=SYSTEM)
+    for result in (Result.APPROVED, Result.REJECTED, Result.APPROVED):
+        outcome = record_outcome(item, result=result, actor=SYSTEM)
+        assert printed(minutes)[2:] == [("委員", "賛成です。"), ("", f"諮問第２号の結果：{result.label}")]
+        refresh_minutes(minutes, actor=SYSTEM)
+        undo_outcome(outcome, reason="誤り", actor=SYSTEM)
+        assert printed(refresh_minutes(minutes, actor=SYSTEM))[2:] == [("委員", "賛成です。")]
+    record_outcome(item, result=Result.CONDITIONAL, conditions="報告すること。", actor=SYSTEM)
+    assert sheets.values(minutes)["title"] == f"{minutes.title}（案）"
+    minutes = settled(minutes)
+    assert sheets.values(minutes)["title"] == minutes.title
+    assert printed(minutes)[-1] == ("", "諮問第２号の結果：条件付承認／条件：報告すること。")
+
+
+def test_the_result_of_a_point_speaks_of_the_point(meeting):
+    item = meeting.items.last().store_as(SYSTEM, action="edit_agenda_item", point="保存期間は妥当か。")
+    outcome = record_outcome(item, result=Result.APPROVED, actor=SYSTEM)
+    outcome.store_as(SYSTEM, action="record_outcome", opinion="周知に努めること。")
+    heading, result = printed(begin_minutes(meeting, actor=SYSTEM))[1:]
+    assert heading[1].endswith("論点について／諮問事項（論点）：保存期間は妥当か。")
+    assert result[1] == "諮問第２号の結果：論点について、原案どおり承認／付帯意見：周知に努めること。"
+
+
+def test_a_later_explainer_changes_neither_settled_nor_published_minutes(meeting):
+    item = meeting.items.first()
+    name_ward_speakers(meeting, explainers={item.pk: "情報公開課長"}, actor=SYSTEM)
+    minutes = settled(begin_minutes(adjourned(meeting), actor=SYSTEM))
+    name_ward_speakers(meeting, explainers={item.pk: "情報公開係長"}, actor=SYSTEM)
+    assert printed(minutes)[1][0] == "情報公開課長"
+    with pytest.raises(FactsChanged):
+        publish_minutes(minutes, actor=SYSTEM)
+    minutes = publish_minutes(settled(refresh_minutes(minutes, actor=SYSTEM)), actor=SYSTEM)
+    published = sheets.public_values(minutes)
+    name_ward_speakers(meeting, explainers={item.pk: ""}, actor=SYSTEM)
+    minutes = refresh_minutes(correct_minutes(minutes, reason="説明者の誤り", actor=SYSTEM), actor=SYSTEM)
+    assert (len(printed(minutes)), sheets.public_values(minutes)) == (2, published)
+    minutes = abandon_minutes_correction(minutes, reason="誤りではなかった", actor=SYSTEM)
+    assert (printed(minutes)[1][0], sheets.public_values(minutes)) == ("情報公開係長", published)
+
+
+def test_a_chair_who_was_absent_is_noted_as_a_speaker(client, meeting):
+    away = meeting.attendances.last()
+    hold_office(away.appointment, office="chair", actor=SYSTEM)
+    minutes = begin_minutes(meeting, actor=SYSTEM)
+    assert "出席者にない発言者：会長" in write(client, minutes, **{"said-opening": "（会長）開会します。"}).text
+    record_presence(away, came=True, actor=SYSTEM)
+    assert "出席者にな" not in client.get(minutes.get_absolute_url()).text
+
+
+def test_a_draft_of_an_earlier_release_stays_until_somebody_replaces_its_invented_lines(client, meeting):
+    item = meeting.items.first()
+    outcome = record_outcome(item, result=Result.APPROVED, actor=SYSTEM)
+    minutes = Minutes(meeting=meeting, **headings_of(meeting)).save_as(SYSTEM, action="begin_minutes")
+    drafted = [("情報公開課長", "――― （１）諮問第１号 説明 ―――"), ("会長", "原案どおり承認でよろしいでしょうか。")]
+    for position, (speaker, text) in enumerate(drafted):
+        row = Utterance(minutes=minutes, position=position, speaker=speaker, text=text, item=item)
+        row.save_as(SYSTEM, action="begin_minutes")
+    page = write(client, minutes, **{"said-closing": "（会長）閉会します。"})
+    assert "自動で作成した説明者" in page.text
+    assert (printed(minutes), minutes_changes(minutes)) == ([*drafted, ("会長", "閉会します。")], [])
+    undo_outcome(outcome, reason="誤り", actor=SYSTEM)
+    record_outcome(item, result=Result.REJECTED, actor=SYSTEM)
+    assert minutes_changes(minutes)
+    assert printed(refresh_minutes(minutes, actor=SYSTEM)) == [
+        ("", FIRST), ("", "諮問第１号の結果：不承認"), ("", SECOND), ("会長", "閉会します。"),
+    ]  # fmt: skip

@@ -90,7 +90,7 @@ def present(user: User, identities: Collection[int], versions: Collection[int], 
 def _said(identities: Collection[int]) -> Mapping[int, list[Line]]:
     """By item what was said about it, or about what was voted on together with it."""
     together = voted_together(identities)
-    rows = Utterance.objects.filter(item__in=together, is_removed=False, minutes__status__in=_READ)
+    rows = Utterance.objects.filter(item__in=together, kind="", is_removed=False, minutes__status__in=_READ)
     found: dict[int, list[Line]] = defaultdict(list)
     for item, speaker, text in rows.order_by("position", "pk").values_list("item", "speaker", "text"):
         for asked in together[item]:

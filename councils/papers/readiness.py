@@ -88,7 +88,7 @@ def outdated_contents(meeting: Meeting, parts: Sequence[Part], paper: MeetingPap
 def outdated_agenda(meeting: Meeting, parts: Sequence[Part] | None = None) -> Iterator[Obstacle]:
     """Items that no longer say what their proposals and the organization say."""
     if found := agenda_changes(meeting, parts):
-        words = f"{summary(found)}次第のページで「{REFRESH}」を押してください。"
+        words = f"{summary(found)}会議の「準備」で「{REFRESH}」を押してください。"
         yield Obstacle(words, reverse("view_agenda", args=[meeting.pk]), action="refresh_agenda")
 
 

@@ -6,7 +6,7 @@ import pytest
 from django.urls import reverse
 from django.utils import timezone
 
-from councils.agenda.services.agenda import put_on_agenda
+from councils.agenda.services.agenda import edit_agenda_item, put_on_agenda
 from councils.meetings.services.outcomes import record_outcome
 from councils.models import BlockKind, Result
 from councils.papers.dates import in_paper_style
@@ -105,6 +105,12 @@ def test_the_department_adds_to_the_paper_until_the_packet_is_settled(meeting, c
     client.force_login(person(Role.SECRETARIAT))
     assert client.post(url, {"addition": "遅れた文", "lock": 1}).status_code == 303
     assert is_outdated(made)
+
+
+def test_the_paper_follows_the_title_of_its_item(meeting):
+    item = listed(meeting, accepted_under_the_act(draft()))
+    edit_agenda_item(item, title="改めた件名", presenter=item.presenter, lock=item.lock, actor=SYSTEM)
+    assert item.papers.get().title == "改めた件名"
 
 
 def test_a_filing_with_a_paper_of_its_own_gets_no_second_one(meeting):

@@ -91,7 +91,7 @@ def test_what_may_still_be_asked_carries_its_article(client, term, staff):
     item = add_item(block, title="安全管理の考え方について", subject=Subject.FREE, actor=SYSTEM)
     page = reverse("number_consultation", args=[item.pk])
     form = client.get(page).context["form"]
-    assert "第129条" in form["ground"].value()
+    assert form["ground"].value() is None
     chosen = "安全管理の考え方（個人情報の保護に関する法律第129条）"
     assert client.post(page, {"number": "", "ground": "何か"}).status_code == 422
     assert client.post(page, {"number": "", "ground": chosen}).status_code == 303

@@ -42,7 +42,7 @@ def drafted_from_the_result(rows):
 _rows, rows = shared(build)
 
 OF_A_REQUEST = "question ground presenter"
-OF_AN_OPINION = "citation conclusion conditions dissent course"
+OF_AN_OPINION = "citation conclusion conditions opinion dissent course"
 REQUEST = Fields(
     shown="consultation_number document_number paper_day addressee sender has_seal title "
     f"correction_note reasons {OF_A_REQUEST}",
@@ -62,7 +62,7 @@ PUBLIC = OPINION.but(
 )
 ATTACHED = PUBLIC.but(left_out={"the PDF has taken its place": f"addressee sender reasons {OF_AN_OPINION}"})
 OUTCOME = Fields(
-    shown="result phrase conditions dissent decided_on",
+    shown="result phrase conditions opinion dissent decided_on",
     left_out={"the meeting's own record": "vote taken_at by_clock moved_file expects_opinion undone_reason"},
     steers={"it selects the result": "item is_undone"},
     values={"result": ["approved", "by_majority", "conditional", "rejected"]},

@@ -257,6 +257,7 @@ def edit_agenda_item(
     item = rows.get(pk=item.pk)
     rules.require(actor, "edit_agenda_item", item.meeting)
     item.check_lock(lock)
+    _retitle_paper(item, title, actor, "edit_agenda_item")
     item.title = title
     item.presenter = presenter
     item.is_public = is_public
@@ -274,6 +275,8 @@ def refresh_agenda(meeting: Meeting, *, actor: Actor) -> Meeting:
             remove_agenda_item(item, reason=reason, actor=actor)
             continue
         item.check_lock(item.lock)  # whoever has it open sees that it changed
+        if name == "title":
+            _retitle_paper(item, value, actor, "refresh_agenda")
         setattr(item, name, value)
         item.store_as(actor, action="refresh_agenda")
     return meeting
@@ -384,6 +387,13 @@ def move_to_kind(item: AgendaItem, kind: str, *, actor: Actor, action: str, reas
     item.store_as(actor, action=action, reason=reason, block=block, position=_behind(block.items.all()))
     if not left.items.filter(is_removed=False).exists():
         remove_block(left, actor=actor)
+
+
+def _retitle_paper(item: AgendaItem, title: str, actor: Actor, action: str) -> None:
+    """A paper that was made from the proposal follows its item, unless somebody gave it a title of its own."""
+    papers = item.papers.filter(is_removed=False, is_from_filing=True, paper=None, title=item.title)
+    for paper in papers.exclude(title=title):
+        paper.store_as(actor, action=action, title=title)
 
 
 def _last_block(meeting: Meeting, kind: str, actor: Actor) -> AgendaBlock:

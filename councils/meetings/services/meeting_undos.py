@@ -30,7 +30,7 @@ def undo_opening(meeting: Meeting, *, reason: str, actor: Actor) -> Meeting:
     action = "undo_opening"
     meeting = locked_meeting(meeting, actor, action)
     if Outcome.objects.filter(item__meeting=meeting, is_undone=False).exists():
-        raise CannotGoBack("結果が記録された議題があります。先に、進行のページで結果を取り消してください。")
+        raise CannotGoBack("結果が記録された議題があります。先に、「当日」で結果を取り消してください。")
     if Minutes.objects.filter(meeting=meeting, settled_on__isnull=False).exists():
         raise CannotGoBack("会議要録が確定しています。先に会議要録を差し戻してください。")
     for row in meeting.attendances.filter(came__isnull=False):

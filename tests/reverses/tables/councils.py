@@ -3,17 +3,17 @@
 from datetime import time, timedelta
 
 from councils.agenda import matters
-from councils.agenda.services import agenda, carry_overs
+from councils.agenda.services import agenda, carry_overs, points
 from councils.agenda.services.matters import bring_matter
 from councils.follow_ups import services as follow_ups
 from councils.meetings.services import attendance, meeting_undos, meetings, outcomes
 from councils.minutes.services import minutes, minutes_corrections, utterances
 from councils.models import BlockKind, FollowUpKind, Meeting, Method, Result
-from tests.councils.factories import AppointmentFactory, TermFactory
+from tests.councils.factories import AppointmentFactory, TermFactory, meeting_of
 from tests.councils.minutes import reworded
 from tests.records.factories import token
 from tests.reverses.pairs import REASON, Pair, in_turn, start
-from tests.reverses.tables.proposals import accepted
+from tests.reverses.tables.proposals import accepted, to_be_reported
 from tests.reverses.ward import DAY
 
 NEXT_DAY = DAY + timedelta(days=30)
@@ -92,7 +92,20 @@ def next_meeting(w):
     agenda.add_block(w.next_meeting, kind=BlockKind.REPORT, actor=w.secretary)
 
 
+@start(to_be_reported)
+def filing_before_a_council(w):
+    w.meeting = meeting_of(TermFactory(), held_on=DAY)
+    w.item = agenda.put_on_agenda(w.meeting, w.proposal, kind=BlockKind.REPORT, actor=w.secretary)
+    agenda.add_item(w.item.block, title="制度について", actor=w.secretary)
+
+
 MEETINGS = [
+    Pair(
+        "consult_on_point",
+        filing_before_a_council,
+        lambda w: points.consult_on_point(w.item, point="保存期間", actor=w.secretary),
+        lambda w: points.withdraw_point(w.item, reason=REASON, actor=w.secretary),
+    ),
     Pair(
         "create_meeting",
         term,

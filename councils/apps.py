@@ -22,6 +22,7 @@ class CouncilsConfig(AppConfig):
         from councils.letters.paper_kind import CouncilLetters
         from councils.letters.sheets import register_letters
         from councils.meetings import search_meetings
+        from councils.meetings.deadlines import awaited_meeting
         from councils.meetings.paper_kinds import Convocations, PublishedMinutes
         from councils.meetings.schedule import planned_meetings
         from councils.meetings.services.proposal_sync import connect_signals
@@ -41,6 +42,7 @@ class CouncilsConfig(AppConfig):
         from organization.renaming import ward_renamed
         from records.demo.demo import register_part
         from records.planning.deadlines import register_schedule
+        from records.proposals import mentions
         from records.proposals.services.routes import register_meetings
 
         register_agenda()
@@ -57,6 +59,7 @@ class CouncilsConfig(AppConfig):
         search_meetings.register_documents()
         search_minutes.register_documents()
         register_members()
+        mentions.register(awaited_meeting)
         register_mentions()
         register_part(load_council)
         register_meetings(is_asked_under_the_act)

@@ -3,6 +3,7 @@
 from collections.abc import Collection, Iterator, Sequence
 from dataclasses import replace
 from datetime import date, timedelta
+from functools import cached_property
 from typing import Any
 
 from django.db.models import Case, Count, Exists, F, IntegerField, Max, OuterRef, Q, QuerySet, Subquery, Value, When
@@ -18,9 +19,12 @@ from councils.agenda.services.carry_overs import unfinished, waiting_items
 from councils.letters import queries as letters
 from councils.letters.obstacles import OFF_THE_AGENDA
 from councils.letters.obstacles import OUTDATED as LETTER_OUTDATED
+from councils.meetings import deadlines
+from councils.meetings.deadlines import AgendaDeadline
 from councils.meetings.discrepancies import discrepancies
 from councils.meetings.notices import has_other_items
 from councils.meetings.services.convening import PAPER_KIND as NOTICE_KIND
+from councils.meetings.waiting import carried_key, proposal_key
 from councils.minutes.changes import outdated_headings
 from councils.minutes.services.minutes import PAPER_KIND
 from councils.models import (
@@ -55,7 +59,7 @@ from records.sheets.regimes import CRITERIA_CLOSED
 from records.states import Status
 from records.tasks import Proposals, proposals_in
 from web.tasks import Calendar, Due, Task, TaskSource, register
-from web.tasks.arrivals import first_of, first_written, last_of, last_written
+from web.tasks.arrivals import first_of, first_written, last_of, last_written, local_day
 
 _QUARTER = timedelta(days=90)
 # What comes next for the minutes in each state, as verb, button and detail; "": they were not begun.
@@ -84,6 +88,19 @@ class Secretariats(TaskSource):
         """The assignments of those who could take a row's next step."""
         return _keepers(self.day)
 
+    def meetings_ahead(self) -> list[Meeting]:
+        return self.shared("councils.meetings_ahead", lambda: list(deadlines.meetings_ahead()))
+
+    def due_with_papers(self, task: Task, deadline: AgendaDeadline | None, key: str) -> Task:
+        """Lead the task of a waiting matter to its meeting, and make it due on that meeting's 資料の期限."""
+        if deadline is None:
+            return task
+        task = replace(task, step_url=deadline.url(key))
+        if deadline.day is None:
+            return task
+        detail = f"{task.detail}　{deadline.meeting}の資料の期限".strip()
+        return replace(task, detail=detail, day=deadline.day, countdown=Countdown.to(deadline.day, self.day))
+
 
 @register
 class MeetingsAhead(Secretariats):
@@ -101,9 +118,11 @@ class MeetingsAhead(Secretariats):
     def read(self, rows: QuerySet) -> QuerySet:
         paper = MeetingPaper.objects.filter(item=OuterRef("items__pk"), is_removed=False)
         kept, is_asked = Q(items__is_removed=False), Q(items__block__kind=BlockKind.CONSULTATION)
+        packets = Distribution.objects.filter(meeting=OuterRef("pk"), paper=None)
         counted = rows.annotate(
             reply_by=F("convocation__reply_by"),
-            has_packet=Exists(Distribution.objects.filter(meeting=OuterRef("pk"), paper=None)),
+            has_packet=Exists(packets),
+            packet_sent_on=Subquery(packets.values("distributed_on")[:1]),
             asked=Count("items", filter=kept & is_asked),
             told=Count("items", filter=kept & ~is_asked),
             bare=Count("items", filter=kept & Q(~Exists(paper))),
@@ -115,11 +134,15 @@ class MeetingsAhead(Secretariats):
         late = "　開催日を過ぎています" if row.held_on < self.day else ""
         detail = f"諮問 {row.asked}件　報告 {row.told}件{missing}{late}"
         is_due = row.status == MeetingStatus.OPEN or row.held_on <= self.day
-        step = {"verb": "会議の結果を記録する", "button": "記録"} if is_due else {}
+        step = {}
+        if is_due:
+            step = {"verb": "会議の結果を記録する", "button": "記録", "step_url": reverse("run_meeting", args=[row.pk])}
         if not is_due and (moved := next(readiness.moved_since(row), None)):
             detail, step = moved.words, {"verb": "開催通知を再発出する", "button": "再発出"}
         elif not is_due and row.has_packet and is_outdated(row.distributions.filter(paper=None).first()):
             detail, step = OUTDATED, {"verb": "資料一式を再作成する", "button": "再作成"}
+        elif not is_due and row.has_packet and row.packet_sent_on is None:
+            step = {"verb": "資料一式を送付する", "button": "送付"}
         elif not is_due and row.has_packet and self._has_sent_all(row):
             task = self.line(row, verb="会議の開催を待つ", detail=detail, is_awaited=True)
             return replace(task, countdown=Countdown((row.held_on - self.day).days))
@@ -159,10 +182,20 @@ class Candidates(Secretariats, Proposals):
     queryset = candidates(BlockKind.CONSULTATION) | candidates(BlockKind.REPORT)
     arose = first_written(Proposal, "status")
 
+    @cached_property
+    def consultations(self) -> set[int]:
+        return set(candidates(BlockKind.CONSULTATION).values_list("pk", flat=True))
+
     def task(self, row: Any) -> Task:
-        if self.may(["choose_meeting"]):
-            return self.line(row, step_url=reverse("choose_meeting", args=[row.pk]))
-        return self.line(row, verb="審議会の結果を登録する", button="登録")  # the meetings are kept elsewhere
+        if not self.may(["choose_meeting"]):
+            return self.line(row, verb="審議会の結果を登録する", button="登録")  # the meetings are kept elsewhere
+        task = self.line(row, step_url=reverse("choose_meeting", args=[row.pk]))
+        meetings = self.meetings_ahead()
+        if not meetings:
+            return task
+        since = local_day(row.arose_at) or self.day
+        deadline = deadlines.proposal_deadline(meetings, since, is_consultation=row.pk in self.consultations)
+        return self.due_with_papers(task, deadline, proposal_key(row.pk))
 
 
 @register
@@ -192,8 +225,10 @@ class CarriedItems(Secretariats):
 
     def task(self, row: AgendaItem) -> Task:
         task = Task(row.title, row.meeting.get_absolute_url(), state=("waiting", "持越し"), since=row.meeting.held_on)
-        if meeting := getattr(row, "next_meeting", None):
-            return replace(task, step_url=reverse("view_agenda", args=[meeting]))
+        if key := getattr(row, "next_meeting", None):
+            meetings = [meeting for meeting in self.meetings_ahead() if meeting.pk == key]
+            since = date.min if row.is_removed else row.meeting.held_on
+            return self.due_with_papers(task, deadlines.agenda_deadline(meetings, since), carried_key(row.pk))
         return replace(task, verb="つぎの会議を登録する", button="登録", step_url=reverse("create_meeting"))
 
 
@@ -212,7 +247,9 @@ class PapersToReport(Secretariats):
 
     def task(self, row: matters.Matter) -> Task:
         url = reverse("bring_matter", query={"matter": row.key})
-        return Task(str(row), url, state=("waiting", "未報告"), since=row.since)
+        task = Task(str(row), url, state=("waiting", "未報告"), since=row.since)
+        meetings = [meeting for meeting in self.meetings_ahead() if meeting.body.kind == BodyKind.COUNCIL]
+        return self.due_with_papers(task, deadlines.agenda_deadline(meetings, row.since), row.key)
 
 
 @register
@@ -240,7 +277,7 @@ class OpinionsToDraft(Secretariats):
             detail=row.item.title,
             state=("waiting", "未作成"),
             since=row.decided_on,
-            step_url=reverse("draft_opinion", args=[row.item_id]),
+            step_url=reverse("meeting_results", args=[row.item.meeting_id]),
         )
 
 

@@ -1,13 +1,13 @@
 """審議会のページ."""
 
-from django.urls import path
+from django.urls import include, path
 
 from councils import strike_outs
 from councils.agenda.views import agenda, meeting_choice, precedents
 from councils.amendments import views as amendments
 from councils.follow_ups import views as follow_ups
 from councils.letters import views as letters
-from councils.meetings.views import attendance, meetings, running, undos
+from councils.meetings.views import attendance, meetings, preparation, results, running, stages, undos
 from councils.members.views import bodies, members
 from councils.minutes.views import importing, minutes, minutes_corrections, minutes_editor
 from councils.minutes.views.publication import ConfirmPublicationView
@@ -18,12 +18,14 @@ from web.strike_outs import StrikeOutView
 _MEMBERS = ("委員", "member_list")
 
 urlpatterns = [
+    path("", include("councils.agenda.urls")),
     *in_menu(
         "meeting_list",
         path("meetings/", meetings.MeetingListView.as_view(), name="meeting_list"),
         path("meetings/create/", meetings.CreateMeetingView.as_view(), name="create_meeting"),
         path("matters/", agenda.BringMatterView.as_view(), name="bring_matter"),
-        path("meetings/<int:pk>/", meetings.view_meeting, name="view_meeting"),
+        path("meetings/<int:pk>/", stages.view_meeting, name="view_meeting"),
+        path("meetings/<int:pk>/results/", results.meeting_results, name="meeting_results"),
         path("meetings/<int:pk>/edit/", meetings.EditMeetingView.as_view(), name="edit_meeting"),
         path("meetings/<int:pk>/convene/", meetings.ConveneMeetingView.as_view(), name="convene_meeting"),
         path("meetings/<int:pk>/convocation.pdf", meetings.print_convocation, name="print_convocation"),
@@ -80,7 +82,7 @@ urlpatterns = [
         path("meetings/<int:pk>/run/", running.run_meeting, name="run_meeting"),
         path("meetings/<int:pk>/begin/", running.begin_items, name="begin_items"),
         path("outcomes/<int:pk>/undo/", running.UndoOutcomeView.as_view(), name="undo_outcome"),
-        path("meetings/<int:pk>/agenda/", agenda.view_agenda, name="view_agenda"),
+        path("meetings/<int:pk>/agenda/", preparation.view_agenda, name="view_agenda"),
         path("meetings/<int:pk>/agenda/arrange/", agenda.arrange_agenda, name="arrange_agenda"),
         path("meetings/<int:pk>/agenda/blocks/add/", agenda.AddAgendaBlockView.as_view(), name="add_agenda_block"),
         path("meetings/<int:pk>/agenda/items/add/", agenda.AddAgendaItemView.as_view(), name="add_agenda_item"),
@@ -92,6 +94,7 @@ urlpatterns = [
         path("meetings/<int:pk>/papers/number/", papers.NumberFilePapersView.as_view(), name="number_file_papers"),
         path("meetings/<int:pk>/packet.pdf", papers.print_packet, name="print_packet"),
         path("meetings/<int:pk>/papers/distribute/", papers.DistributePapersView.as_view(), name="distribute_papers"),
+        path("distributions/<int:pk>/sending/", papers.RecordDistributionView.as_view(), name="record_distribution"),
         path("papers/<int:pk>/edit/", papers.EditMeetingPaperView.as_view(), name="edit_meeting_paper"),
         path("papers/<int:pk>/remove/", papers.RemoveMeetingPaperView.as_view(), name="remove_meeting_paper"),
         path("papers/<int:pk>/attach/", papers.AttachToPaperView.as_view(), name="attach_to_paper"),

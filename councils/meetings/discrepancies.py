@@ -16,7 +16,7 @@ def discrepancies(meeting: Meeting) -> list[str]:
     if meeting.status == MeetingStatus.CLOSED and (
         items := list(meeting.items.filter(is_removed=False, outcome__is_undone=True))
     ):
-        found.append(f"{_named(items)}の結果が取り消されたままです。進行のページで、正しい結果を記録してください。")
+        found.append(f"{_named(items)}の結果が取り消されたままです。「当日」で、正しい結果を記録してください。")
     if items := without_quorum(meeting):
         found.append(quorum_words(items))
     return found + of_minutes(meeting)
@@ -76,7 +76,7 @@ def changed_since_minutes(meeting: Meeting) -> list[AgendaItem]:
 def _substance(row: Any) -> tuple[Any, ...] | None:
     """What a 要録 says of an outcome."""
     vote = row.vote and (row.vote.method, row.vote.extent, row.vote.in_favour, row.vote.against)
-    return None if row.is_undone else (row.result, row.conditions, row.dissent, vote)
+    return None if row.is_undone else (row.result, row.conditions, row.opinion, row.dissent, vote)
 
 
 def _named(items: list[AgendaItem]) -> str:

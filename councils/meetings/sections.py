@@ -1,28 +1,42 @@
-"""会議のページ: the parts of one meeting, each a page; all of them show where one is and lead to the others."""
+"""Names the three views of a meeting's page, and gives each page of a meeting its switch between them."""
 
 from typing import Any
 
 from django.urls import reverse
 
-from councils.models import Meeting
+from councils.models import Meeting, MeetingStatus
 from organization import rules
 from organization.models import User
 from records.models import Proposal
 
-# In the order of the work: label and the page's action.
-SECTIONS = [
-    ("手順・概要", "view_meeting"),
-    ("次第", "view_agenda"),
-    ("資料", "meeting_papers"),
-    ("出欠", "meeting_attendance"),
-    ("進行", "run_meeting"),
-    ("会議要録", "meeting_minutes"),
-]
+PREPARATION = "view_agenda"
+DAY = "run_meeting"
+RESULTS = "meeting_results"
+SECTIONS = [("準備", PREPARATION), ("当日", DAY), ("事後", RESULTS)]
+
+
+def present_view(meeting: Meeting, user: User) -> str:
+    """Return the route of the view that the meeting's own address shows."""
+    if meeting.status == MeetingStatus.CLOSED:
+        return RESULTS
+    if meeting.status == MeetingStatus.OPEN and rules.may(user, DAY):
+        return DAY
+    return PREPARATION
+
+
+def view_of(route: str, meeting: Meeting, user: User) -> str:
+    """Return the route of the view to which the page at `route` belongs."""
+    if route in (PREPARATION, DAY, RESULTS):
+        return route
+    if route == "meeting_minutes":
+        return RESULTS
+    return present_view(meeting, user)
 
 
 def meeting_frame(meeting: Meeting, user: User, current: str) -> dict[str, Any]:
-    """What councils/_sections.html asks for: the meeting, and its parts that `user` may open."""
+    """Return the context of councils/_sections.html: the meeting, and the views that `user` may open."""
     on_agenda = Proposal.objects.filter(agenda_items__meeting=meeting)
+    current = view_of(current, meeting, user)
     return {
         "meeting": meeting,
         # Lazy, so only a page that links to the proposals pays for it.

@@ -65,7 +65,7 @@ def _written_values(meeting: Meeting) -> dict[str, Any]:
     asked = [line for part in read(meeting) if part.block.kind == BlockKind.CONSULTATION for line in part.lines]
     return {
         "replies_due": format_date(meeting.replies_due_on, "weekday"),
-        "asked": [f"{line.consultation_mark}{line.item.title}" for line in asked],
+        "asked": [f"{line.consultation_mark}{line.item.point or line.item.title}" for line in asked],
     }
 
 

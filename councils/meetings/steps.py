@@ -1,4 +1,4 @@
-"""The steps of a meeting (会議の手順), from the rules that its services enforce."""
+"""Finds the present step of a meeting's notice, packet, opening and minutes, by the rules of its services."""
 
 from collections.abc import Sequence
 from dataclasses import replace
@@ -11,8 +11,7 @@ from common.municipality import localize
 from common.publication import pending_note
 from common.wareki import format_date
 from councils.agenda.agenda import Part
-from councils.agenda.services.carry_overs import carried_over
-from councils.letters.steps import MeetingLetters
+from councils.meetings.cards import Card, stages
 from councils.meetings.notices import has_other_items
 from councils.meetings.quorum import members_present
 from councils.meetings.services import convening
@@ -21,12 +20,12 @@ from councils.minutes import editions
 from councils.minutes.drafting import is_drafted
 from councils.minutes.services.minutes import PAPER_KIND as MINUTES_KIND
 from councils.minutes.services.minutes import lacks_ward_side, needs_reason, publication_refusal
-from councils.models import Convocation, LetterKind, Meeting, MeetingStatus, Minutes, MinutesStatus
+from councils.models import Convocation, Distribution, Meeting, MeetingStatus, Minutes, MinutesStatus
 from councils.models.votes import NO_DECISION
 from councils.papers import distributing
 from councils.papers.packet_contents import OUTDATED, is_outdated
-from councils.papers.readiness import distribution_obstacles, outdated_contents, unnumbered
-from dispatches.models import LAPSED, Dispatch, Mode, Status, approval_mode
+from councils.papers.readiness import distribution_obstacles, outdated_contents
+from dispatches.models import LAPSED, Approval, Dispatch, Mode, Status, approval_mode
 from dispatches.steps import UNDER_WAY, awaits_request, paper_step, request_step
 from notices.models import JobState
 from organization import rules
@@ -36,12 +35,14 @@ from web.obstacles import Obstacle
 from web.steps import Button, Link, Step
 
 ACTIONS = [
-    "put_on_agenda", "number_consultation", "convene_meeting", "add_meeting_paper", "number_file_papers",
-    "distribute_papers", "open_meeting", "record_presence", "record_outcome", "close_meeting", "begin_minutes",
-    "record_replies", "add_carried_items", "draft_opinion",
+    "edit_meeting", "convene_meeting", "add_meeting_paper", "number_file_papers", "distribute_papers",
+    "record_distribution", "open_meeting", "record_presence", "record_outcome", "close_meeting", "begin_minutes",
+    "record_replies",
 ]  # fmt: skip
 _MINUTES_ACTIONS = ["edit_minutes", "settle_minutes", "publish_minutes"]
-_PACKET = "資料一式の作成"
+_NOTICE = "開催通知"
+_PACKET = "資料一式"
+_PACKET_STAGES = ("取りまとめ", "確定", "送付")
 _BY_SECRETARIAT = "事務局が行います。"
 
 
@@ -55,20 +56,6 @@ class MeetingSteps:
         self.has_opened = self.is_closed or meeting.status == MeetingStatus.OPEN
         self.minutes = Minutes.objects.filter(meeting=meeting).first() if self.has_opened else None
         self.may = may | (rules.allowed(user, _MINUTES_ACTIONS, self.minutes) if self.minutes else set())
-
-    def all(self) -> list[Step]:
-        """In the order of the work; none for a cancelled meeting."""
-        if self.meeting.status == MeetingStatus.CANCELLED:
-            return []
-        return [
-            self._agenda(), self._convocation(), *self.letters.steps(LetterKind.CONSULTATION), self._packet(),
-            self._opening(), self._results(), *self.letters.steps(LetterKind.OPINION),
-            self._writing(), self._settling(), self._publication(),
-        ]  # fmt: skip
-
-    @cached_property
-    def letters(self) -> MeetingLetters:
-        return MeetingLetters(self.lines, self.today, may_write="draft_opinion" in self.may)
 
     @cached_property
     def notice(self) -> Convocation | None:
@@ -92,52 +79,67 @@ class MeetingSteps:
     def _button(self, action: str, label: str, url: str = "", *, post: bool = False, **fields: str) -> Button | None:
         return Button(label, url or self._url(action), post, fields) if action in self.may else None
 
-    def _agenda(self) -> Step:
-        title, links = "次第の作成", [Link("次第", self._url("view_agenda"))]
-        if "add_carried_items" in self.may and (carried := carried_over(self.meeting).count()):
-            button = self._button("add_carried_items", "持越しの議題を追加", post=True)
-            note = f"以前の会議から持ち越された議題が{carried}件あります。"
-            return Step(title, optional=bool(self.lines), note=note, links=links, button=button)
-        if not self.lines:
-            note = "受理済みの案件や報告事項を議題にします。"
-            return Step(title, unneeded=self.is_closed, note=note, button=self._button("put_on_agenda", "議題を選択"))
-        if self._is_agenda_outdated():
-            return Step(title, note=self.outdated[0].words, links=links, button=self._remedy(self.outdated[0]))
-        if without := unnumbered(self.parts):
-            url = reverse("number_consultation", args=[without[0].item.pk])
-            button = self._button("number_consultation", "諮問番号を付番", url)
-            return Step(title, note=f"諮問番号のない諮問が{len(without)}件あります。", links=links, button=button)
-        note = "、".join(f"{part.block.heading}{len(part.lines)}件" for part in self.parts if part.lines)
-        return Step(title, done=True, note=note, links=links)
+    @cached_property
+    def notice_dispatch(self) -> Dispatch | None:
+        return Dispatch.objects.of(convening.PAPER_KIND, self.meeting.pk).exclude(status=Status.DROPPED).first()
 
-    def _convocation(self) -> Step:
-        title, meeting, notice = "開催通知の発出", self.meeting, self.notice
-        dispatch = None if self.has_opened else Dispatch.objects.of(convening.PAPER_KIND, meeting.pk).first()
+    def notice_card(self) -> Card:
+        """The notice has no draft of its own: it is made from the meeting and its agenda."""
+        dispatch = self.notice_dispatch
+        if self.has_opened or (dispatch is None and self.meeting.held_on < self.today):
+            if self.meeting.convened_on is None:
+                return Card(Step(_NOTICE, unneeded=True, note="このシステムからは発出していません。"))
+            return Card(self._issued_notice(_NOTICE, self.meeting.convened_on))
         if dispatch and dispatch.stage in UNDER_WAY:
-            step = self._under_way(title, dispatch, "開催通知", "convene_meeting")
-            is_refreshed = dispatch.stage == LAPSED and not dispatch.paper_kind.changes(meeting, dispatch)
-            if is_refreshed and awaits_request(convening.PAPER_KIND, meeting):
-                return request_step(step, self._url("convene_meeting"), "開催通知の決裁依頼")
-            if dispatch.status == Status.ISSUED and notice and notice.file_id and "convene_meeting" in self.may:
-                return replace(step, links=[Link("PDF", reverse("download_file", args=[notice.file_id]))])
-            return step
+            return self._notice_under_way(dispatch)
         if dispatch and dispatch.status == Status.CANCELLED:
             button = self._button("convene_meeting", "開催通知を再発出")
-            return Step(title, note="発出した通知は、取り消されています。", button=button)
-        if meeting.convened_on:
-            return self._issued_notice(title, meeting.convened_on)
-        if self.has_opened or meeting.held_on < self.today:
-            return Step(title, unneeded=True, note="このシステムからは発出していません。")
+            return self._notice_at("作成", Step(_NOTICE, note="発出した通知は、取り消されています。", button=button))
+        if self.meeting.convened_on:
+            step = self._issued_notice(_NOTICE, self.meeting.convened_on)
+            return self._notice_at("" if step.done or step.optional else "作成", step)
+        return self._notice_draft()
+
+    def _notice_at(self, stage: str, step: Step, shows: str = "") -> Card:
+        labels = ["作成", "決裁", "発出", "送付"]
+        if approval_mode() == Mode.NONE and stage != "決裁":
+            labels.remove("決裁")
+        return Card(step, stages(labels, stage), shows if step.button else "")
+
+    def _notice_draft(self) -> Card:
+        meeting = self.meeting
+        url = self._url("convene_meeting")
+        links = [Link("下書きを確認・編集", url)] if "convene_meeting" in self.may else []
         if self._is_agenda_outdated():
-            return Step(title, note="次第に最新の内容を反映した後に発出できます。")
-        note = "日時、場所および議題を委員に通知します。"
+            return self._notice_at("作成", Step(_NOTICE, note="次第に最新の内容を反映した後に発出できます。"))
+        if not self.lines:
+            return self._notice_at("作成", Step(_NOTICE, note="議題を追加すると、下書きに入ります。", links=links))
+        if not (meeting.place and (meeting.starts_at or meeting.is_written)):
+            button = self._button("edit_meeting", "時刻と場所を入力")
+            step = Step(_NOTICE, note="開会の時刻または場所が未入力です。", links=links, button=button)
+            return self._notice_at("作成", step)
+        note = f"議題{len(self.lines)}件を通知します。"
         if unset := unset_contact():
-            note += f"自治体の{unset}が未設定のため、問合せ先に入りません。先に、管理者に設定を依頼してください。"
-        step = Step(title, note=note, button=self._button("convene_meeting", "開催通知を作成"))
-        is_complete = meeting.place and (meeting.starts_at or meeting.is_written)  # else its page says what is missing
-        if is_complete and awaits_request(convening.PAPER_KIND, meeting):
-            return request_step(step, self._url("convene_meeting"), "開催通知の決裁依頼")
-        return step
+            note += f"自治体の{unset}が未設定のため、問合せ先に入りません。管理者に設定を依頼してください。"
+        step = Step(_NOTICE, note=note, button=self._button("convene_meeting", "開催通知を発出"))
+        if awaits_request(convening.PAPER_KIND, meeting):
+            return self._notice_at("決裁", replace(request_step(step, url, "開催通知の決裁依頼"), links=links))
+        if approval_mode() == Mode.NONE:
+            return self._notice_at("発出", replace(step, links=links), "outgoing")
+        return self._notice_at("決裁", step)
+
+    def _notice_under_way(self, dispatch: Dispatch) -> Card:
+        step = self._under_way(_NOTICE, dispatch, _NOTICE, "convene_meeting")
+        if dispatch.status == Status.ISSUED:
+            if dispatch.stage == Status.ISSUED:
+                return self._notice_at("送付", replace(step, note="", links=()), "outgoing")
+            return self._notice_at("送付", step)
+        is_unchanged = not dispatch.paper_kind.changes(self.meeting, dispatch)
+        if dispatch.stage == LAPSED and is_unchanged and awaits_request(convening.PAPER_KIND, self.meeting):
+            return self._notice_at("決裁", request_step(step, self._url("convene_meeting"), "開催通知の決裁依頼"))
+        if dispatch.stage == Approval.APPROVED and is_unchanged:
+            return self._notice_at("発出", replace(step, note=""), "outgoing")
+        return self._notice_at("決裁", step)
 
     def _issued_notice(self, title: str, convened_on: date) -> Step:
         notice = self.notice
@@ -145,7 +147,6 @@ class MeetingSteps:
         if notice and notice.is_outdated and not self.has_opened:
             button = self._button("convene_meeting", "開催通知を再発出")
             return Step(title, note="発出後に日時または場所が変更されました。", links=links, button=button)
-        links.append(Link("出欠の回答", self._url("meeting_attendance")))
         if notice and not self.has_opened and has_other_items(self.meeting):
             note = "発出後に議題が追加または削除されました。委員に知らせるときは、再発出します。"
             button = self._button("convene_meeting", "開催通知を再発出")
@@ -157,66 +158,79 @@ class MeetingSteps:
         shown = {"paper": paper, "url": url, "issue_url": url if action in self.may else ""}
         return paper_step(Step(title), dispatch.stage, dispatch.pk, verb=verb, **shown)
 
-    def _packet(self) -> Step:
-        made = self.meeting.distributions.filter(paper=None).first()
+    @cached_property
+    def packet(self) -> Distribution | None:
+        """The last whole packet that was made."""
+        packet = self.meeting.distributions.filter(paper=None).first()
+        if packet is not None:
+            packet.meeting = self.meeting
+        return packet
+
+    @cached_property
+    def packet_obstacles(self) -> list[Obstacle]:
+        return [*self.outdated, *distribution_obstacles(self.meeting, self.parts)]
+
+    def packet_card(self) -> Card:
+        made = self.packet
         if made is None:
-            return self._packet_to_make("資料一式を作成", "次第、資料および記録票を1つのPDFにまとめて保管します。")
+            return self._packet_to_make("資料一式を確定", "次第、資料および記録票を1つのPDFにまとめます。")
         pdf = reverse("download_file", args=[made.file_id])
         if self.outdated or is_outdated(made):
-            step = self._packet_to_make("資料一式を再作成", "")
-            return replace(step, note=OUTDATED + step.note, links=[Link("変更前のPDF", pdf), *step.links])
-        note = f"{format_date(made.distributed_on)}作成、{made.pages}ページ"
-        return Step(_PACKET, done=True, note=note, links=[Link("PDF", pdf), Link("資料", self._url("meeting_papers"))])
+            card = self._packet_to_make("資料一式を再作成", "")
+            step = replace(card.step, note=OUTDATED + card.step.note, links=[Link("変更前のPDF", pdf)])
+            return replace(card, step=step)
+        step = Step(_PACKET, links=[Link(f"資料一式のPDF（{made.pages}ページ）", pdf)])
+        if made.distributed_on:
+            step = replace(step, done=True, note=f"{format_date(made.distributed_on)}送付")
+            return Card(step, stages(_PACKET_STAGES, ""))
+        button = self._button("record_distribution", "送付を登録", reverse("record_distribution", args=[made.pk]))
+        step = replace(step, optional=self.has_opened, note="送付は未登録です。", button=button)
+        return Card(step, stages(_PACKET_STAGES, "送付"), "sending" if button else "")
 
-    def _packet_to_make(self, label: str, explanation: str) -> Step:
-        title, links = _PACKET, [Link("資料", self._url("meeting_papers"))]
-        if self.is_closed:
-            return Step(title, unneeded=True, note="このシステムでは作成していません。", links=links)
+    def _packet_to_make(self, label: str, explanation: str) -> Card:
+        gathering = stages(_PACKET_STAGES, "取りまとめ")
+        settling = stages(_PACKET_STAGES, "確定")
         if not self.lines:
-            return Step(title, note="次第の作成後に作成できます。")
+            return Card(Step(_PACKET, note="議題を追加すると、資料が入ります。"), gathering)
+        step = Step(_PACKET, optional=self.has_opened, links=[Link("現在の内容を確認", self._url("print_packet"))])
         job = distributing.latest_job(self.meeting)
-        if job is not None and job.owner_id == self.user.pk:
-            links.append(Link("一括処理の状況", reverse("view_job", args=[job.pk])))
         if job is not None and job.is_unfinished:
-            return Step(title, note="作成中です。完了すると、ここにPDFを表示します。", links=links)
-        if obstacles := [*self.outdated, *distribution_obstacles(self.meeting, self.parts)]:
+            return Card(Step(_PACKET, note="作成中です。完了すると、ここにPDFを表示します。"), settling, "making")
+        if self.is_closed:
+            return Card(replace(step, unneeded=True, note="このシステムでは作成していません。"))
+        if obstacles := self.packet_obstacles:
             note = obstacles[0].words + (f"（ほか{len(obstacles) - 1}件）" if len(obstacles) > 1 else "")
-            return Step(title, optional=self.has_opened, note=note, links=links, button=self._remedy(obstacles[0]))
-        has_failed = job is not None and job.state == JobState.FAILED
-        note = "前回の作成は失敗しました。" if has_failed else explanation
-        button = self._button("distribute_papers", label, post=True, then="meeting")
-        due = None if self.has_opened else self.meeting.held_on
-        return Step(title, optional=self.has_opened, note=note, links=links, button=button, due=due, is_event=True)
+            return Card(replace(step, note=note, button=self._remedy(obstacles[0])), gathering)
+        button = self._button("distribute_papers", label, post=True, only_made="1")
+        if button is not None and job is not None and job.state == JobState.FAILED:
+            return Card(replace(step, note=f"作成できませんでした。{job.message}", button=button), settling, "retry")
+        return Card(replace(step, note=explanation, button=button), settling)
 
     def _remedy(self, obstacle: Obstacle) -> Button | None:
         if obstacle.action == "number_file_papers":
-            return self._button("number_file_papers", "資料番号を付番", post=True, then="meeting")
-        labels = {"add_meeting_paper": "資料を追加", "refresh_agenda": "次第を確認", "clear_file": "検査の結果を確認"}
+            return self._button("number_file_papers", "資料番号を付番", post=True)
+        if obstacle.url in (self._url("view_agenda"), self._url("meeting_papers")):
+            return None  # the agenda above the card shows it
+        labels = {"add_meeting_paper": "資料を追加", "clear_file": "検査の結果を確認"}
         return self._button("add_meeting_paper", labels.get(obstacle.action, "資料を確認"), obstacle.url)
 
-    def _opening(self) -> Step:
+    def opening(self) -> Step:
         title, meeting = "開会・出欠の記録", self.meeting
         if meeting.is_written:
             return self._replies()
-        links = [Link("出欠", self._url("meeting_attendance"))]
         is_recorded = meeting.attendances.filter(came__isnull=False).exists()
         if self.has_opened and (is_recorded or self.is_closed):
-            return Step(title, done=True, note=f"開会時の出席{members_present(meeting, None)}人", links=links)
+            return Step(title, done=True, note=f"開会時の出席{members_present(meeting, None)}人")
         if self.has_opened:
             button = self._button("record_presence", "出欠を記録", self._url("run_meeting"))
-            return Step(title, note="開会済みです。出欠が記録されていません。", links=links, button=button)
+            return Step(title, note="開会済みです。出欠が記録されていません。", button=button)
         if not can_open_on(meeting, self.today):
-            return Step(
-                title,
-                note=f"{format_date(meeting.held_on, 'weekday')}から開会できます。",
-                due=meeting.held_on,
-                is_event=True,
-            )
+            return Step(title)
         if is_recorded:
-            return Step(title, links=links, button=self._button("open_meeting", "開会", post=True))
+            return Step(title, button=self._button("open_meeting", "開会", post=True))
         button = self._button("open_meeting", "全員出席で開会", post=True, everyone="1")
         note = "欠席と回答した委員は欠席とします。その他の欠席や遅参は開会後に記録できます。"
-        return Step(title, note=note if button else _BY_SECRETARIAT, links=links, button=button)
+        return Step(title, note=note if button else _BY_SECRETARIAT, button=button)
 
     def _replies(self) -> Step:
         title, meeting, page = "書面の回答の記録・開会", self.meeting, self._url("meeting_attendance")
@@ -229,7 +243,7 @@ class MeetingSteps:
         button = self._button("record_replies", "回答を記録", page)
         return Step(title, note=note, links=() if button else links, button=button, due=meeting.replies_due_on)
 
-    def _results(self) -> Step:
+    def results(self) -> Step:
         title, board = "審議結果の記録・閉会", self._url("run_meeting")
         left = sum(line.outcome is None for line in self.lines)
         if self.is_closed and not left:
@@ -244,6 +258,18 @@ class MeetingSteps:
             return Step(title, note=note, button=self._button("record_outcome", "結果を記録", board))
         return Step(title, note="すべての議題の結果を記録しました。", button=self._button("close_meeting", "閉会"))
 
+    def minutes_card(self) -> Card:
+        steps = {"作成": self._writing(), "確定": self._settling(), "公開": self._publication()}
+        present = next((label for label, step in steps.items() if step.is_open), "")
+        step = steps[present or "公開"]
+        labels = [label for label in steps if not steps[label].unneeded]
+        links = list(step.links)
+        if self.minutes is not None and rules.may_on(self.user, "view_minutes", self.minutes):
+            links.append(Link("会議要録を表示", self.minutes.get_absolute_url()))
+        elif self.minutes is not None and self.minutes.published_on and not links:
+            links.append(Link("公表ページ", reverse("public_minutes", args=[self.meeting.token])))
+        return Card(replace(step, title="会議要録", links=links), stages(labels, present))
+
     def _writing(self) -> Step:
         title, minutes = "会議要録の作成", self.minutes
         if minutes is None:
@@ -254,7 +280,7 @@ class MeetingSteps:
             button = self._button("begin_minutes", "会議要録を作成", post=True)
             return Step(title, optional=is_void, note=note, button=button)
         if minutes.status != MinutesStatus.DRAFT:
-            return Step(title, done=True, links=[Link("会議要録", self._url("meeting_minutes"))])
+            return Step(title, done=True)
         button = self._button("edit_minutes", "会議要録を編集", minutes.get_absolute_url())
         if button is None:
             return Step(title, note=_BY_SECRETARIAT)

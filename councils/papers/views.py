@@ -1,71 +1,63 @@
 """会議資料のページ: what is laid before the meeting, its numbers, the packet, and what the members got."""
 
-from functools import partial
+from functools import cached_property, partial
 from typing import Any
 
+from django.contrib import messages
 from django.db.models import Q
 from django.http import HttpRequest, HttpResponse
-from django.shortcuts import get_object_or_404, render
+from django.shortcuts import get_object_or_404
 from django.urls import reverse
 from django.utils import timezone
 from django.views.decorators.http import require_GET
 
 from common.text import row_number
 from common.views import go_to
-from councils.agenda.agenda import read, with_unnumbered_papers
-from councils.meetings.sections import meeting_frame
+from councils.agenda.agenda import read
+from councils.meetings.forms.papers import DistributionDayForm, narrow_to_item
+from councils.meetings.services.distributions import record_distribution
+from councils.meetings.services.waiting import add_missing_filing_papers
+from councils.meetings.views.preparation import preparation_page
 from councils.meetings.views.steps import (
     MeetingActionView,
     MeetingFormView,
     MeetingPartMixin,
     find_meeting,
 )
-from councils.models import Meeting, MeetingAttachment, MeetingPaper
+from councils.models import AgendaItem, Distribution, Meeting, MeetingAttachment, MeetingPaper
 from councils.papers import distributing, services
 from councils.papers.forms import AddPaperForm, AttachForm, DistributeForm, PaperForm, uploaded
 from councils.papers.packet import print_packet as bind_packet
 from councils.papers.packet import print_paper
-from councils.papers.packet_contents import OUTDATED, is_outdated
-from councils.papers.readiness import distribution_obstacles, outdated_contents, unfinished_papers
-from councils.papers.uploads import present_uploads, with_uploads
+from councils.papers.readiness import outdated_contents
 from councils.papers.visibility import require_visible
-from files.gate.queries import flagged
-from files.services import may_read
 from history.errors import DomainError
-from organization import rules
+from organization.http import SignedInRequest
 from printing.answering import answer_pdf
 from records.models import Proposal
 from web.editing import ActionView
 from web.refusals import refusals_as_message
 
-SECTION = "meeting_papers"
+SECTION = "view_agenda"
 _PAPERS = MeetingPaper.objects.filter(is_removed=False).select_related(
     "meeting__body", "meeting__term", "item__consultation", "paper__proposal__department__parent", "file"
 )
-_ACTIONS = [
-    "add_meeting_paper",
-    "number_file_papers",
-    "edit_meeting_paper",
-    "remove_meeting_paper",
-    "attach_to_paper",
-    "remove_paper_attachment",
-    "distribute_papers",
-]
 
 
 @require_GET
-def meeting_papers(request: HttpRequest, pk: int) -> HttpResponse:
-    """会議資料: in the order of their numbers."""
-    meeting = find_meeting(request, SECTION, pk)
-    return render(request, "councils/papers.html", _board(request, meeting, DistributeForm(meeting=meeting)))
+def meeting_papers(request: SignedInRequest, pk: int) -> HttpResponse:
+    """The papers stand beside their items, in the view 準備."""
+    return preparation_page(request, find_meeting(request, "meeting_papers", pk))
 
 
 class NumberFilePapersView(MeetingActionView):
     section = SECTION
     service = services.number_file_papers
 
-    def get_next_url(self, result: Any) -> Any:
-        return self.object if _is_from_steps(self.request) else self.get_back_url()
+    def perform(self) -> Any:
+        if "of_filings" in self.request.POST:
+            return add_missing_filing_papers(self.object, actor=self.user)
+        return super().perform()
 
     def get_success_message(self, result: Any) -> str:
         words = "、".join(paper.label for paper in result)
@@ -79,11 +71,28 @@ class AddMeetingPaperView(MeetingFormView):
     submit_label = "追加"
     section = SECTION
 
+    @cached_property
+    def item(self) -> AgendaItem | None:
+        """The item from whose row the page was opened."""
+        return self.object.items.filter(is_removed=False, pk=row_number(self.request.GET.get("item", ""))).first()
+
+    def get_explanation(self) -> str:
+        return f"議題「{self.item}」の資料です。" if self.item else ""
+
     def get_initial(self) -> dict[str, Any]:
         return {"item": self.request.GET.get("item", "")}
 
+    def get_form(self, form_class: Any = None) -> Any:
+        form = super().get_form(form_class)
+        if self.item:
+            narrow_to_item(form, self.item)
+        return form
+
     def perform(self, form: Any) -> Any:
-        return services.add_paper(actor=self.user, **form.arguments())
+        given = form.arguments()
+        if given.pop("for_item", False) and given.get("content"):
+            given["is_ready"] = True  # a PDF has nothing left to write
+        return services.add_paper(actor=self.user, **given)
 
     def get_next_url(self, result: Any) -> Any:
         return self.get_back_url() if result.file_id else reverse("edit_meeting_paper", args=[result.pk])
@@ -151,26 +160,59 @@ def print_packet(request: HttpRequest, pk: int) -> HttpResponse:
 
 
 class DistributePapersView(MeetingFormView):
-    """資料の配布, in the background: the packet or one paper."""
+    """Makes the packet or one paper in the background. With `only_made` its sending is entered later."""
 
-    http_method_names = ["post"]
-    template_name = "councils/papers.html"
+    section = SECTION
     form_class = DistributeForm
     form_takes = {"meeting": "object"}
+    heading = "資料の配布"
+    explanation = "差替えや机上配布の資料をPDFにして、本日配布したものとして保管します。"
+    submit_label = "作成して配布を記録"
     success_message = ""
 
+    @cached_property
+    def is_only_made(self) -> bool:
+        return "only_made" in self.request.POST
+
     def perform(self, form: Any) -> Any:
-        return distributing.start(self.object, **form.cleaned_data, owner=self.user)
+        given = dict(form.cleaned_data)
+        if self.request.POST.get("only_made") == "allow_missing":
+            given["allow_missing"] = True
+        return distributing.start(self.object, **given, owner=self.user, is_sent=not self.is_only_made)
+
+    def form_invalid(self, form: Any) -> HttpResponse:
+        if not self.is_only_made:
+            return super().form_invalid(form)
+        for errors in form.errors.values():
+            messages.error(self.request, "".join(errors))
+        return go_to(self.request, self.get_back_url())
 
     def get_next_url(self, result: Any) -> Any:
-        return self.object if _is_from_steps(self.request) else reverse("view_job", args=[result.pk])
+        if self.is_only_made or self.request.POST.get("then") == "meeting":
+            return self.object
+        return reverse("view_job", args=[result.pk])
+
+
+class RecordDistributionView(MeetingPartMixin, MeetingFormView):
+    queryset = Distribution.objects.select_related("file", "meeting", "paper")
+    form_class = DistributionDayForm
+    service = record_distribution
+    heading = "資料の送付の登録"
+    submit_label = "送付を登録"
+    success_message = "送付を登録しました。"
+
+    def get_initial(self) -> dict[str, Any]:
+        return {"distributed_on": self.object.distributed_on or self.today}
+
+    def post(self, request: HttpRequest, **kwargs: Any) -> HttpResponse:
+        if "remove" not in request.POST:
+            return super().post(request, **kwargs)
+        self.call_service(distributed_on=None)
+        messages.success(request, "未送付に戻しました。")
+        return go_to(request, self.get_back_url())
 
     def page_context(self, form: Any) -> dict[str, Any]:
-        return _board(self.request, self.object, form)
-
-
-def _is_from_steps(request: HttpRequest) -> bool:
-    return request.POST.get("then") == "meeting"
+        return super().page_context(form) | {"may_remove": "未送付に戻す" if self.object.distributed_on else ""}
 
 
 def _pdf(request: HttpRequest, printed: Any, name: str, record: Any, meeting: Meeting, proposals: Q) -> HttpResponse:
@@ -181,34 +223,6 @@ def _pdf(request: HttpRequest, printed: Any, name: str, record: Any, meeting: Me
             raise DomainError(outdated[0].words)
         return answer_pdf(request, printed, name=name, record=record, back=back)
     return go_to(request, back)
-
-
-def _board(request: HttpRequest, meeting: Meeting, form: DistributeForm) -> dict[str, Any]:
-    papers = list(
-        meeting.papers.filter(is_removed=False)
-        .select_related("item", "paper__proposal", "file")
-        .prefetch_related("attachments__file", "attachments__same_as__paper", "attachments__same_as__file")
-    )
-    bare = meeting.items.filter(is_removed=False).exclude(papers__is_removed=False).select_related("proposal")
-    drafts = {row.pk for row in papers if any(unfinished_papers([row]))}
-    distributions = list(meeting.distributions.select_related("file", "paper"))
-    packet = next((one for one in distributions if one.paper is None), None)
-    outdated = outdated_contents(meeting, parts := read(meeting))
-    uploads = present_uploads(with_uploads(papers))
-    return {
-        **meeting_frame(meeting, request.user, SECTION),
-        "rows": [
-            (row, [one for one in row.attachments.all() if not one.is_removed], row.pk in drafts) for row in papers
-        ],
-        "bare": with_unnumbered_papers(bare, meeting),
-        "may": rules.allowed(request.user, _ACTIONS, meeting),
-        "form": form,
-        "obstacles": [*outdated, *distribution_obstacles(meeting, parts, papers=papers)],
-        "flagged_files": [file for file in flagged(uploads) if may_read(request.user, file.stored)],
-        "distributions": distributions,
-        "outdated": OUTDATED if packet and (outdated or is_outdated(packet)) else "",
-        "members": meeting.attendances.seated().select_related("appointment__member"),
-    }
 
 
 def _find(request: HttpRequest, action: str, pk: int) -> MeetingPaper:

@@ -1,22 +1,19 @@
-"""次第のページ: the board of a meeting, on which its agenda is put together."""
+"""次第: the buttons and forms with which a meeting's agenda is put together."""
 
-from dataclasses import dataclass
 from functools import partial
 from typing import Any
 
 from django.contrib import messages
 from django.db import transaction
-from django.db.models import Case, When
 from django.http import Http404, HttpRequest, HttpResponse
-from django.shortcuts import get_object_or_404, render
+from django.shortcuts import get_object_or_404
 from django.urls import reverse
 from django.utils import timezone
 
-from common.paging import page_of
 from common.text import row_number
-from common.views import answer_form, go_to
-from councils.agenda import agenda, ordering
-from councils.agenda.candidates import ROUTES, asked_too_late, candidates
+from common.views import go_to
+from councils.agenda import agenda
+from councils.agenda.candidates import ROUTES
 from councils.agenda.changes import agenda_changes
 from councils.agenda.forms import (
     AddItemForm,
@@ -29,14 +26,13 @@ from councils.agenda.forms import (
     NumberForm,
     RemoveForm,
 )
-from councils.agenda.lawful import WORDS, consults_on_files
-from councils.agenda.ordering import Order
 from councils.agenda.services import agenda as services
-from councils.agenda.services.carry_overs import add_carried_items, carried_over
+from councils.agenda.services.carry_overs import add_carried_items
 from councils.agenda.services.matters import bring_matter
 from councils.agenda.sheets import CODE
 from councils.letters.drafting import issued_request
-from councils.meetings.sections import meeting_frame
+from councils.meetings.services.waiting import add_waiting_matters
+from councils.meetings.views.preparation import preparation_page
 from councils.meetings.views.steps import (
     MeetingActionView,
     MeetingFormView,
@@ -44,54 +40,21 @@ from councils.meetings.views.steps import (
     StepView,
     find_meeting,
 )
+from councils.meetings.waiting import proposal_key
 from councils.models import AgendaBlock, AgendaItem, BlockKind, Consultation, Meeting, MeetingStatus
-from councils.papers.readiness import UNDER_WAY, remarks
 from councils.papers.services import number_file_papers
 from councils.strike_outs import CONSULTATION
 from organization import rules
+from organization.http import SignedInRequest
 from printing import output, sheets
 from printing.answering import answer_pdf
 from records.models import Proposal
-from records.states import Status
 from web.refusals import refusals_as_message, refuse_output
+from web.side_effects import side_effects_as_message
 from web.strike_outs import StrikeOutView
 
-_ACTIONS = [
-    "add_carried_items",
-    "arrange_agenda",
-    "refresh_agenda",
-    "add_agenda_block",
-    "edit_agenda_block",
-    "add_agenda_item",
-    "put_on_agenda",
-    "edit_agenda_item",
-    "remove_agenda_item",
-    "number_consultation",
-    "correct_consultation_number",
-]
 
-
-@dataclass(frozen=True)
-class Row:
-    """議題の行 of the board: the item, and the places that it may be moved to."""
-
-    line: agenda.Line
-    places: list[tuple[str, str, bool]]  # value, words, whether it stands there
-    is_first: bool
-    is_last: bool
-
-    @property
-    def is_withdrawn(self) -> bool:
-        """案件の取下げ."""
-        return self.line.item.proposal is not None and self.line.item.proposal.status == Status.WITHDRAWN
-
-
-def view_agenda(request: HttpRequest, pk: int) -> HttpResponse:
-    """次第: blocks with their items, and what is still missing."""
-    return _board(request, find_meeting(request, "view_agenda", pk))
-
-
-def arrange_agenda(request: HttpRequest, pk: int) -> HttpResponse:
+def arrange_agenda(request: SignedInRequest, pk: int) -> HttpResponse:
     """次第の編成; when somebody else was faster, both orders are shown and the chosen one can still be taken."""
     meeting = find_meeting(request, "arrange_agenda", pk)
     form = ArrangeForm(request.POST)
@@ -108,7 +71,7 @@ def arrange_agenda(request: HttpRequest, pk: int) -> HttpResponse:
                 meeting, order=chosen, agenda_lock=form.cleaned_data["agenda_lock"], actor=request.user
             )
         except services.StaleAgenda as refusal:
-            return _board(request, refusal.current, stale=refusal, chosen=chosen)
+            return preparation_page(request, refusal.current, stale=refusal, chosen=chosen)
         messages.success(request, "次第を並べ替えました。諮問番号と資料番号は変わりません。")
     # The keyboard goes on where it was: the next press moves the same item again.
     moved = request.POST.get("item-up") or request.POST.get("item-down") or ""
@@ -168,7 +131,10 @@ class AddAgendaItemView(AgendaFormView):
         with transaction.atomic():
             if isinstance(given["block"], str):
                 given["block"] = services.add_block(self.object, kind=given["block"], actor=self.user)
-            return services.add_item(actor=self.user, **given)
+            item = services.add_item(actor=self.user, **given)
+            if item.lacks_number and "numbered" in self.request.GET:
+                services.give_number(item, actor=self.user)
+            return item
 
 
 class BringMatterView(StepView):
@@ -193,35 +159,36 @@ class BringMatterView(StepView):
 
 
 def put_on_agenda(request: HttpRequest, pk: int) -> HttpResponse:
-    """案件の付議: the accepted files that wait for a 諮問 (`?kind=consultation`) or a report (`?kind=report`)."""
+    """案件の付議. Its former page is the list 付議待ち of the view 準備."""
     meeting = find_meeting(request, "put_on_agenda", pk)
-    asked = consults_on_files(meeting.body, meeting.held_on)
-    usual = BlockKind.CONSULTATION if asked or request.method == "POST" else BlockKind.REPORT
-    kind = request.POST.get("kind") or request.GET.get("kind") or usual
+    if request.method != "POST":
+        chosen = row_number(request.GET.get("chosen", ""))
+        query = {"chosen": proposal_key(chosen)} if chosen else None
+        return go_to(request, reverse("view_agenda", args=[pk], query=query))
+    if "waiting" in request.POST:
+        return _put_waiting(request, meeting)
+    kind = request.POST.get("kind") or request.GET.get("kind") or BlockKind.CONSULTATION
     if kind not in ROUTES:
         raise Http404
-    if request.method == "POST":
-        return _put(request, meeting, kind)
-    too_late = asked_too_late(meeting) if kind == BlockKind.REPORT else Proposal.objects.none()
-    chosen = row_number(request.GET.get("chosen", ""))
-    rows = rules.permitted(candidates(kind) | too_late, request.user, "view_proposal")
-    page = page_of(request, rows.order_by(Case(When(pk=chosen or 0, then=0), default=1), "form_date", "pk"))
-    context = {
-        **meeting_frame(meeting, request.user, "view_agenda"),
-        "page": page,
-        "kind": kind,
-        "chosen": chosen,
-        "carried": list(carried_over(meeting)),
-        "only_reported": WORDS if kind == BlockKind.CONSULTATION and not asked else "",
-        "asked_too_late": set(too_late.values_list("pk", flat=True)),
-        "kinds": [(code, BlockKind(code).label) for code in ROUTES],
-        "blocks": [part for part in agenda.read(meeting) if part.block.kind == kind],
-    }
-    return render(request, "councils/put_on_agenda.html", context)
+    return _put(request, meeting, kind)
+
+
+def _put_waiting(request: HttpRequest, meeting: Meeting) -> HttpResponse:
+    """A button names one waiting matter, or all that the page showed."""
+    keys = set(request.POST["waiting"].split())
+    with refusals_as_message(request), side_effects_as_message(request):
+        added = add_waiting_matters(meeting, keys=keys, on=timezone.localdate(), actor=request.user)
+        if len(added) == 1:
+            messages.success(request, f"「{added[0].title}」を次第に追加しました。")
+        elif added:
+            messages.success(request, f"{len(added)}件を次第に追加しました。")
+        if len(added) < len(keys):
+            messages.info(request, f"{len(keys) - len(added)}件は、既に次第にあるか、付議待ちではなくなっています。")
+    return go_to(request, "view_agenda", pk=meeting.pk)
 
 
 def _put(request: HttpRequest, meeting: Meeting, kind: str) -> HttpResponse:
-    """One `proposal` returns to the list; the ticked `proposals` lead on to the meeting's steps."""
+    """Read the released fields: one `proposal`, or the ticked `proposals`."""
     visible = rules.permitted(Proposal.objects.order_by("form_date", "pk"), request.user, "view_proposal")
     blocks = meeting.blocks.filter(is_removed=False, kind=kind)
     block = get_object_or_404(blocks, pk=_number(request, "block")) if request.POST.get("block") else None
@@ -246,8 +213,7 @@ def _put(request: HttpRequest, meeting: Meeting, kind: str) -> HttpResponse:
                 if numbered:
                     number_file_papers(meeting, actor=request.user)
             messages.success(request, f"{len(chosen)}件を次第に追加しました。")
-            return go_to(request, meeting)
-    return go_to(request, f"{request.path}?kind={kind}")
+    return go_to(request, "view_agenda", pk=meeting.pk)
 
 
 class AddCarriedItemsView(MeetingActionView):
@@ -337,55 +303,6 @@ def print_agenda(request: HttpRequest, pk: int) -> HttpResponse:
         record=f"{meeting}　次第",
         back=meeting.get_absolute_url(),
     )
-
-
-def _board(
-    request: HttpRequest, meeting: Meeting, *, stale: services.StaleAgenda | None = None, chosen: Order | None = None
-) -> HttpResponse:
-    parts = agenda.read(meeting)
-    order = ordering.order_of(parts)
-    wanted = ordering.brought_up_to_date(chosen, order) if chosen is not None else None
-    context = {
-        **meeting_frame(meeting, request.user, "view_agenda"),
-        "parts": [(part, _rows(part, parts)) for part in parts],
-        "order": ordering.written(order),
-        "remarks": remarks(meeting, parts),
-        "changes": agenda_changes(meeting, parts),
-        "carried": list(carried_over(meeting)) if meeting.status in UNDER_WAY else [],
-        "is_ahead": meeting.status in UNDER_WAY,
-        "may": rules.allowed(request.user, _ACTIONS, meeting),
-        "stale": stale,
-        "wanted": ordering.written(wanted) if wanted is not None else "",
-        "wanted_parts": _named(wanted, parts) if wanted is not None else [],
-    }
-    return answer_form(request, "councils/agenda.html", context, invalid=stale is not None)
-
-
-def _rows(part: agenda.Part, parts: list[agenda.Part]) -> list[Row]:
-    return [
-        Row(line, _places(line.item, place, part, parts), place == 0, place == len(part.lines) - 1)
-        for place, line in enumerate(part.lines)
-    ]
-
-
-def _places(item: AgendaItem, place: int, part: agenda.Part, parts: list[agenda.Part]) -> list[tuple[str, str, bool]]:
-    """Where the item may stand: each place of its block, and each place or the end of others that are for it."""
-    found = []
-    for other in parts:
-        if not services.fits(item, other.block.kind):
-            continue
-        is_own = other.block.pk == part.block.pk
-        for at in range(len(other.lines) if is_own else len(other.lines) + 1):
-            words = f"{other.numeral}の{at + 1}番目"
-            found.append((f"{other.block.pk}:{at}", words, is_own and at == place))
-    return found
-
-
-def _named(order: Order, parts: list[agenda.Part]) -> list[tuple[str, list[str]]]:
-    """An order in words: the headings, each with the titles under it."""
-    headings = {part.block.pk: part.block.heading for part in parts}
-    titles = {line.item.pk: line.item.title for part in parts for line in part.lines}
-    return [(headings[block], [titles[item] for item in items]) for block, items in order]
 
 
 def _number(request: HttpRequest, name: str) -> int:

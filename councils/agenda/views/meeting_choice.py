@@ -2,11 +2,13 @@
 
 from django.http import HttpResponse
 from django.shortcuts import render
+from django.urls import reverse
 from django.views.decorators.http import require_GET
 
 from common.views import go_to
 from councils.agenda.candidates import ROUTES, candidates
 from councils.agenda.lawful import consults_on_files, is_asked_under_the_act
+from councils.meetings.waiting import proposal_key
 from councils.models import BlockKind, BodyKind, Meeting
 from councils.papers.readiness import UNDER_WAY
 from organization import rules
@@ -26,7 +28,9 @@ def choose_meeting(request: SignedInRequest, pk: int) -> HttpResponse:
     listed = meetings.filter(items__proposal=proposal, items__is_removed=False)
     if not kinds and (meeting := listed.last()):
         return go_to(request, meeting)
-    context = {"proposal": proposal, "is_waiting": bool(kinds), "offers": offers}
+    if len({meeting for meeting, _kind in offers}) == 1:
+        return go_to(request, reverse("view_agenda", args=[offers[0][0].pk], query={"chosen": proposal_key(pk)}))
+    context = {"proposal": proposal, "is_waiting": bool(kinds), "offers": offers, "key": proposal_key(pk)}
     return render(request, "councils/choose_meeting.html", context)
 
 

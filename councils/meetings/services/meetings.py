@@ -92,7 +92,7 @@ class ItemsOpen(DomainError):
     def __init__(self, titles: Sequence[str]) -> None:
         words = "、".join(f"「{title}」" for title in titles)
         super().__init__(
-            f"結果のない議題が残っています（{words}）。進行のページで結果を記録するか、次回へ持ち越して閉会してください。"
+            f"結果のない議題が残っています（{words}）。「当日」で結果を記録するか、次回へ持ち越して閉会してください。"
         )
 
 

@@ -89,6 +89,9 @@ class RecordPresenceView(MeetingFormView):
     service = services.record_presences
     success_message = "出欠を保存しました（変更した委員 {result}人）。"
 
+    def get_next_url(self, result: Any) -> Any:
+        return self.object
+
     def form_options(self) -> dict[str, Any]:
         return {"attendances": _attendances(self.object)}
 
@@ -112,6 +115,9 @@ class RecordRepliesView(MeetingFormView):
     form_takes = {"meeting": "object"}
     service = record_replies
     success_message = "書面の回答を保存しました。"
+
+    def get_next_url(self, result: Any) -> Any:
+        return self.object
 
     def page_context(self, form: Any) -> dict[str, Any]:
         return _replies(self.request, self.object, form)

@@ -8,19 +8,17 @@ from typing import Any
 from django.contrib import messages
 from django.core.exceptions import ValidationError
 from django.db import transaction
-from django.db.models import Exists, OuterRef, Q, QuerySet
+from django.db.models import Exists, OuterRef, Q
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import render
 from django.urls import reverse
-from django.utils import timezone
 from django.utils.functional import cached_property
 from django.views.decorators.http import require_GET
 
 from common.text import row_number
-from councils.agenda import agenda, matters
+from councils.agenda import matters
 from councils.agenda.changes import agenda_changes
 from councils.agenda.services.matters import bring_matter
-from councils.meetings.discrepancies import discrepancies
 from councils.meetings.forms.meetings import (
     CancelMeetingForm,
     CloseMeetingForm,
@@ -28,13 +26,10 @@ from councils.meetings.forms.meetings import (
     CreateMeetingForm,
     EditMeetingForm,
 )
-from councils.meetings.quorum import quorum_shown
-from councils.meetings.sections import meeting_frame
 from councils.meetings.services import meetings as services
 from councils.meetings.services.attendance import record_all_present
 from councils.meetings.services.convening import PAPER_KIND, TooLateToReply, convene_meeting, preview_convocation
 from councils.meetings.sheets import CODE
-from councils.meetings.steps import ACTIONS, MeetingSteps
 from councils.meetings.views.attendance import all_present_message
 from councils.meetings.views.steps import (
     MeetingActionView,
@@ -44,20 +39,15 @@ from councils.meetings.views.steps import (
 from councils.minutes.services.minutes import begin_minutes
 from councils.models import (
     AgendaItem,
-    Answer,
     Body,
     Convocation,
-    FollowUp,
-    FollowUpStatus,
     Meeting,
     MeetingStatus,
     Term,
 )
-from councils.papers.readiness import UNDER_WAY, remarks
 from dispatches.steps import SUBMIT
 from dispatches.views.mixins import IssueMixin
 from history.errors import DomainError
-from organization import rules
 from organization.municipality import renewed_signature, signature
 from printing.letterhead import unset_contact
 from web.columns import DATE, Column, Kind, extra_column, state_column
@@ -67,11 +57,6 @@ from web.lists import ListView
 from web.refusals import refusals_as_message, refusals_in, refuse_output
 from web.routes import link_to
 from web.sheets import sheet_pdf
-
-_ACTIONS = [
-    *ACTIONS, "edit_meeting", "cancel_meeting", "create_followup", "abandon_meeting", "undo_opening", "reopen_meeting",
-    "undo_cancellation", "strike_out_meeting",
-]  # fmt: skip
 
 
 class MeetingListView(ListView):
@@ -144,41 +129,7 @@ class CreateMeetingView(ServiceFormView):
             return reverse("bring_matter", query={"matter": matter})
         if proposal := row_number(self.request.GET.get("proposal", "")):
             return reverse("choose_meeting", args=[proposal])
-        return reverse("put_on_agenda", args=[result.pk]) if self.request.POST.get("then") == "agenda" else result
-
-
-@require_GET
-def view_meeting(request: HttpRequest, pk: int) -> HttpResponse:
-    """会議: what it is, when and where, who comes, and what is still missing."""
-    meeting = find_meeting(request, "view_meeting", pk)
-    parts = agenda.read(meeting)
-    answers = list(meeting.attendances.seated().values_list("answer", flat=True))
-    may = rules.allowed(request.user, _ACTIONS, meeting)
-    steps = MeetingSteps(meeting, parts, request.user, may, timezone.localdate())
-    context: dict[str, Any] = {
-        **meeting_frame(meeting, request.user, "view_meeting"),
-        "may": may,
-        "steps": steps.all(),
-        "letters": steps.letters.issued,
-        "parts": parts,
-        "remarks": remarks(meeting, parts) if meeting.status in UNDER_WAY else [],
-        "members": len(answers),
-        "coming": sum(answer in (Answer.COMING, Answer.LATE) for answer in answers),
-        "unanswered": answers.count(Answer.NONE),
-        "quorum_words": quorum_shown(meeting)[1],
-        "discrepancies": discrepancies(meeting),
-        "can_open": services.can_open_on(meeting, timezone.localdate()),
-        "follow_ups": _waiting(meeting),
-        "is_imported": bool(steps.minutes and steps.minutes.imported_from_id),
-    }
-    return render(request, "councils/meeting.html", context)
-
-
-def _waiting(meeting: Meeting) -> QuerySet:
-    """要対応事項 of the body's earlier meetings, and of this one, that the council has not been told of."""
-    rows = FollowUp.objects.filter(meeting__body=meeting.body_id, meeting__held_on__lte=meeting.held_on)
-    rows = rows.filter(status__in=[FollowUpStatus.OPEN, FollowUpStatus.ANSWERED])
-    return rows.select_related("meeting__body", "department__parent__parent")
+        return result
 
 
 class EditMeetingView(MeetingFormView):

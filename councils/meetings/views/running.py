@@ -1,6 +1,7 @@
-"""会議の進行: one page during the meeting: who is there, what is dealt with, how it was voted, what came of it."""
+"""当日: the view during the meeting: who is there, what is dealt with, how it was voted, what came of it."""
 
 from dataclasses import dataclass
+from operator import attrgetter
 from typing import Any
 
 from django.contrib import messages
@@ -12,14 +13,13 @@ from django.views.decorators.http import require_POST
 from common.views import answer_form, go_to
 from councils.agenda import agenda
 from councils.meetings.chairs import chair_context
-from councils.meetings.discrepancies import discrepancies
 from councils.meetings.forms.meetings import CloseMeetingForm, ExceptionForm
 from councils.meetings.forms.running import BeginForm, SettleForm
 from councils.meetings.quorum import counts_since, members_present, out_of_the_room, quorum_shown
-from councils.meetings.sections import meeting_frame
+from councils.meetings.sections import DAY
 from councils.meetings.services import outcomes
 from councils.meetings.services.attendance import record_presence
-from councils.meetings.services.meetings import can_open_on
+from councils.meetings.views.frame import MeetingPage
 from councils.meetings.views.steps import MeetingFormView, find_meeting
 from councils.models import Meeting, MeetingStatus, Minutes, Outcome, Result
 from councils.models.votes import APPROVALS
@@ -29,7 +29,7 @@ from web.refusals import refusals_in
 
 _ACTIONS = [
     "open_meeting", "record_all_present", "record_exception", "number_consultation", "begin_items", "record_outcome",
-    "undo_outcome", "close_meeting", "abandon_meeting",
+    "undo_outcome", "close_meeting", "name_ward_side",
 ]  # fmt: skip
 
 
@@ -69,7 +69,7 @@ def run_meeting(request: HttpRequest, pk: int) -> HttpResponse:
                 raise ValidationError({"taken_at": str(refusal)}) from refusal
             messages.success(request, "結果を記録しました。")
             return go_to(request, "run_meeting", pk=meeting.pk)
-    return _page(request, meeting, settle=form)
+    return day_page(request, meeting, settle=form)
 
 
 def begin_items(request: HttpRequest, pk: int) -> HttpResponse:
@@ -83,7 +83,7 @@ def begin_items(request: HttpRequest, pk: int) -> HttpResponse:
             with refusals_in(form):
                 outcomes.begin_items(meeting, form.chosen(), at=at, actor=request.user)
                 return go_to(request, "run_meeting", pk=meeting.pk)
-    return _page(request, meeting, begin=form)
+    return day_page(request, meeting, begin=form)
 
 
 @require_POST
@@ -96,7 +96,7 @@ def record_exception(request: HttpRequest, pk: int) -> HttpResponse:
             row = record_presence(actor=request.user, **form.arguments())
             messages.success(request, f"{row}の出欠を記録しました。")
             return go_to(request, "run_meeting", pk=meeting.pk)
-    return _page(request, meeting, exception=form)
+    return day_page(request, meeting, exception=form)
 
 
 class UndoOutcomeView(MeetingFormView):
@@ -139,16 +139,17 @@ class UndoOutcomeView(MeetingFormView):
         return response
 
 
-def _page(request: HttpRequest, meeting: Meeting, **sent: Any) -> HttpResponse:
+def day_page(request: HttpRequest, meeting: Meeting, **sent: Any) -> HttpResponse:
     """`sent`: the form of this request, in the place of a fresh one."""
+    page = MeetingPage(meeting, request.user, DAY, _ACTIONS)
     roster = list(meeting.attendances.seated().select_related("appointment__member"))
-    parts = agenda.read(meeting)
+    parts = page.parts
     rows = [(part, [Row(line, line.outcome) for line in part.lines]) for part in parts]
     moment = _clock() if _is_on(meeting) else None
     present, came = members_present(meeting, moment), [row for row in roster if row.came]
     away = out_of_the_room(meeting, moment) if present < len(came) and not meeting.is_written else set()
     needed, quorum_words = quorum_shown(meeting)
-    may = rules.allowed(request.user, _ACTIONS, meeting)
+    may = page.may
     settle = sent.get("settle") or _settle_form(request, meeting, bound=False)
     is_unrecorded = all(row.came is None for row in roster) and not meeting.is_written
     has_open_items = any(line.outcome is None for part in parts for line in part.lines)
@@ -156,7 +157,10 @@ def _page(request: HttpRequest, meeting: Meeting, **sent: Any) -> HttpResponse:
     # Where no quorum is laid down, results can be recorded without any roster.
     needs_attendance = "close_meeting" in may and is_unrecorded and bool(roster or needed) and not settle.is_bound
     context: dict[str, Any] = {
-        **meeting_frame(meeting, request.user, "run_meeting"),
+        **page.context(),
+        "opening": page.steps.opening(),
+        "packet": page.steps.packet_card(),
+        "papers": sorted((paper for line in page.lines for paper in line.papers), key=attrgetter("number", "branch")),
         "parts": rows,
         "settle": settle,
         "needs_attendance": needs_attendance,
@@ -171,9 +175,6 @@ def _page(request: HttpRequest, meeting: Meeting, **sent: Any) -> HttpResponse:
         ),
         "has_open_items": has_open_items,
         "lacks_quorum": fewest < (needed or 0) and not is_unrecorded,
-        "discrepancies": discrepancies(meeting),
-        "may": may,
-        "can_open": can_open_on(meeting, timezone.localdate()),
         "is_unrecorded": is_unrecorded,
         "members": len(roster),
         "present": present,
@@ -187,7 +188,7 @@ def _page(request: HttpRequest, meeting: Meeting, **sent: Any) -> HttpResponse:
         "ward_side": meeting.ward_attendees.filter(is_removed=False).count(),
     }
     return answer_form(
-        request, "councils/run_meeting.html", context, invalid=any(form.is_bound for form in sent.values())
+        request, "councils/meeting/day.html", context, invalid=any(form.is_bound for form in sent.values())
     )
 
 

@@ -8,7 +8,7 @@ from django.shortcuts import get_object_or_404
 from django.urls import reverse
 from django.utils.functional import cached_property
 
-from councils.meetings.sections import SECTIONS, meeting_frame
+from councils.meetings.sections import meeting_frame
 from councils.models import Meeting
 from organization import rules
 from web.editing import ActionView, ServiceFormView, ServiceView
@@ -51,13 +51,12 @@ class StepView(ServiceFormView):
 
 
 class MeetingFormView(MeetingMixin, StepView):
-    """A form under the tabs of its meeting."""
+    """A form that one of the meeting's views opens."""
 
     template_name = "councils/step_form.html"
 
     def get_breadcrumbs(self) -> list[str]:
-        label = next(label for label, action in SECTIONS if action == self.section)
-        return [str(self.meeting), self.meeting.get_absolute_url(), label, self.get_back_url()]
+        return ["審議会の会議", reverse("meeting_list"), str(self.meeting), self.get_back_url()]
 
     def page_context(self, form: Any) -> dict[str, Any]:
         return meeting_frame(self.meeting, self.user, self.section)

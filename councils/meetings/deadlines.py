@@ -1,0 +1,69 @@
+"""Finds the meeting for which a matter waits. The secretariat's task and the 課's page name its 資料の期限."""
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+from datetime import date
+
+from django.db.models import QuerySet
+from django.template.loader import render_to_string
+from django.urls import reverse
+from django.utils import timezone
+from django.utils.safestring import SafeString
+
+from councils.agenda.candidates import candidates
+from councils.agenda.lawful import consults_on_files
+from councils.models import BlockKind, BodyKind, Meeting
+from councils.papers.readiness import UNDER_WAY
+from organization import rules
+from organization.models import User
+from records.models import Proposal
+from records.states import Status
+from web.tasks.arrivals import first_written, local_day
+
+
+@dataclass(frozen=True)
+class AgendaDeadline:
+    """`day` is None where the meeting has no 資料の期限, or the matter arose after it."""
+
+    meeting: Meeting
+    day: date | None
+
+    def url(self, key: str) -> str:
+        """Return the meeting's page, with that waiting matter first."""
+        return reverse("view_agenda", args=[self.meeting.pk], query={"chosen": key})
+
+
+def meetings_ahead() -> QuerySet[Meeting]:
+    return Meeting.objects.filter(status__in=UNDER_WAY).select_related("body").order_by("held_on", "pk")
+
+
+def agenda_deadline(meetings: Sequence[Meeting], since: date) -> AgendaDeadline | None:
+    """Take the first meeting whose papers were not due yet on `since`, else the last one."""
+    for meeting in meetings:
+        if since <= (meeting.papers_due_on or meeting.held_on):
+            return AgendaDeadline(meeting, meeting.papers_due_on)
+    return AgendaDeadline(meetings[-1], None) if meetings else None
+
+
+def proposal_deadline(meetings: Sequence[Meeting], since: date, *, is_consultation: bool) -> AgendaDeadline | None:
+    """Choose among the meetings of the bodies that hear proposals."""
+    hearing = [meeting for meeting in meetings if meeting.body.kind in (BodyKind.COUNCIL, BodyKind.MANAGEMENT)]
+    if is_consultation:
+        hearing = [meeting for meeting in hearing if consults_on_files(meeting.body, meeting.held_on)]
+    return agenda_deadline(hearing, since)
+
+
+def awaited_meeting(user: User, proposal: Proposal) -> SafeString:
+    """Return the line of an accepted proposal's page that names its meeting."""
+    if proposal.status != Status.ACCEPTED or not rules.may(user, "view_agenda"):
+        return SafeString()
+    meetings = list(meetings_ahead())
+    if not meetings:
+        return SafeString()
+    row = Proposal.objects.filter(pk=proposal.pk)
+    since = local_day(row.values_list(first_written(Proposal, "status"), flat=True).get()) or timezone.localdate()
+    is_consultation = candidates(BlockKind.CONSULTATION).filter(pk=proposal.pk).exists()
+    deadline = proposal_deadline(meetings, since, is_consultation=is_consultation)
+    if deadline is None:
+        return SafeString()
+    return render_to_string("councils/meeting/_awaited.html", {"deadline": deadline})

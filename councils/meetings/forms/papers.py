@@ -1,0 +1,25 @@
+"""Validates the paper of a known item, and the day on which a packet was sent."""
+
+from django import forms
+
+from councils.models import AgendaItem, Subject
+from councils.papers.forms import AddPaperForm
+from web.forms import StepForm, day_box
+
+# The issued papers that an item of each subject may be about.
+_ISSUED_PAPERS = {"report": Subject.INCIDENT, "audit_paper": Subject.AUDIT}
+
+
+def narrow_to_item(form: AddPaperForm, item: AgendaItem) -> None:
+    """Hide what the item settles. The fields stay, so that a program's POST is read as before."""
+    hidden = ["item"]
+    hidden += [name for name, subject in _ISSUED_PAPERS.items() if item.subject != subject]
+    if item.subject != Subject.ASSESSMENT and not item.matter_kind:
+        hidden.append("matter")
+    for name in hidden:
+        form.fields[name].widget = forms.HiddenInput()
+    form.fields["for_item"] = forms.BooleanField(required=False, initial=True, widget=forms.HiddenInput)
+
+
+class DistributionDayForm(StepForm):
+    distributed_on = day_box("送付日")

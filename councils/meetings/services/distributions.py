@@ -1,0 +1,25 @@
+"""Records when a packet that was made has gone to the members."""
+
+from datetime import date
+
+from django.core.exceptions import ValidationError
+from django.db import transaction
+from django.utils import timezone
+
+from common.wareki import format_date
+from councils.meetings.locks import locked_meeting
+from councils.models import Distribution
+from history.writing import Actor
+
+
+@transaction.atomic
+def record_distribution(
+    distribution: Distribution, *, distributed_on: date | None, on: date, actor: Actor
+) -> Distribution:
+    """Store the day of sending, or with None that it was not sent after all. Raises ValidationError."""
+    locked_meeting(distribution.meeting, actor, "record_distribution")
+    made_on = timezone.localdate(distribution.file.stored_at)
+    if distributed_on is not None and not made_on <= distributed_on <= on:
+        message = f"作成した日（{format_date(made_on)}）から本日までの日にしてください。"
+        raise ValidationError({"distributed_on": message})
+    return distribution.store_as(actor, action="record_distribution", distributed_on=distributed_on)

@@ -1,0 +1,41 @@
+"""Puts waiting matters on a meeting's agenda, each with its paper and its numbers."""
+
+from collections.abc import Collection
+from datetime import date
+
+from django.db import transaction
+
+from councils.agenda.services.agenda import put_all_on_agenda
+from councils.agenda.services.carry_overs import add_carried_items
+from councils.agenda.services.matters import bring_matter
+from councils.meetings.locks import locked_meeting
+from councils.meetings.waiting import WaitingMatter, waiting_matters
+from councils.models import AgendaItem, Meeting, MeetingPaper
+from councils.papers.filings import add_filing_papers
+from history.writing import Actor
+from records.models import Proposal
+
+
+@transaction.atomic
+def add_waiting_matters(meeting: Meeting, *, keys: Collection[str], on: date, actor: Actor) -> list[WaitingMatter]:
+    """Add those of `keys` that still wait, all or none, and return them. A second press finds none."""
+    meeting = locked_meeting(meeting, actor, "put_on_agenda")
+    chosen = [line for line in waiting_matters(meeting, actor, on) if line.key in keys]
+    for line in chosen:
+        if isinstance(line.source, AgendaItem):
+            add_carried_items(meeting, only=[line.source.pk], actor=actor)
+        elif isinstance(line.source, Proposal):
+            for kind in line.blocks:
+                (item,) = put_all_on_agenda(meeting, [line.source], kind=kind, numbered=True, actor=actor)
+                add_filing_papers(item, actor=actor)
+        else:
+            bring_matter(meeting, matter=line.source, actor=actor)
+    return chosen
+
+
+@transaction.atomic
+def add_missing_filing_papers(meeting: Meeting, *, actor: Actor) -> list[MeetingPaper]:
+    """Give each proposal on the agenda the paper that it lacks, and return those papers."""
+    meeting = locked_meeting(meeting, actor, "number_file_papers")
+    items = meeting.items.filter(is_removed=False, proposal__isnull=False)
+    return [paper for item in items for paper in add_filing_papers(item, actor=actor)]

@@ -1,0 +1,53 @@
+"""Reads what the three views of a meeting's page share."""
+
+from collections.abc import Iterable
+
+from django.db.models import QuerySet
+from django.utils import timezone
+
+from councils.agenda import agenda
+from councils.meetings import steps
+from councils.meetings.discrepancies import discrepancies
+from councils.meetings.forms.papers import DistributionDayForm
+from councils.meetings.sections import meeting_frame
+from councils.meetings.services.meetings import can_open_on
+from councils.models import FollowUp, FollowUpStatus, Meeting
+from organization import rules
+from organization.models import User
+
+_ACTIONS = [
+    *steps.ACTIONS, "cancel_meeting", "abandon_meeting", "undo_opening", "reopen_meeting", "undo_cancellation",
+    "strike_out_meeting",
+]  # fmt: skip
+
+
+class MeetingPage:
+    """`view` is the route of the view, and `actions` are those that it offers besides the heading's and the cards'."""
+
+    def __init__(self, meeting: Meeting, user: User, view: str, actions: Iterable[str]) -> None:
+        self.meeting = meeting
+        self.user = user
+        self.view = view
+        self.today = timezone.localdate()
+        self.parts = agenda.read(meeting)
+        self.lines = [line for part in self.parts for line in part.lines]
+        self.may = rules.allowed(user, {*_ACTIONS, *actions}, meeting)
+        self.steps = steps.MeetingSteps(meeting, self.parts, user, self.may, self.today)
+
+    def context(self) -> dict[str, object]:
+        """Return the context of councils/meeting/page.html."""
+        minutes = self.steps.minutes
+        return {
+            **meeting_frame(self.meeting, self.user, self.view),
+            "may": self.may,
+            "can_open": can_open_on(self.meeting, self.today),
+            "is_imported": minutes is not None and minutes.imported_from_id is not None,
+            "discrepancies": discrepancies(self.meeting),
+            "sending_form": DistributionDayForm(initial={"distributed_on": self.today}, auto_id="packet_%s"),
+        }
+
+    def follow_ups(self) -> QuerySet[FollowUp]:
+        """Return the 要対応事項 of this and the body's earlier meetings that the council has not been told of."""
+        rows = FollowUp.objects.filter(meeting__body=self.meeting.body_id, meeting__held_on__lte=self.meeting.held_on)
+        rows = rows.filter(status__in=[FollowUpStatus.OPEN, FollowUpStatus.ANSWERED])
+        return rows.select_related("meeting__body")

@@ -1,0 +1,164 @@
+"""Shows the view 準備: the agenda with its papers and 諮問書, what waits for it, the notice and the packet."""
+
+from collections.abc import Iterable, Sequence
+from contextlib import suppress
+
+from django.http import HttpResponse
+from django.urls import reverse
+
+from common.views import answer_form
+from councils.agenda import ordering, points
+from councils.agenda.agenda import Part
+from councils.agenda.changes import agenda_changes
+from councils.agenda.forms import PointForm
+from councils.agenda.numbering import rule_of
+from councils.agenda.ordering import Order
+from councils.agenda.services.agenda import StaleAgenda
+from councils.meetings.agenda_rows import agenda_rows
+from councils.meetings.errors import NoBodyRule
+from councils.meetings.letter_cells import LetterCell, letter_cells
+from councils.meetings.quorum import needed_of
+from councils.meetings.roster import AmbiguousTermError, roster_of
+from councils.meetings.sections import PREPARATION
+from councils.meetings.views.frame import MeetingPage
+from councils.meetings.views.steps import find_meeting
+from councils.meetings.waiting import WaitingMatter, waiting_matters
+from councils.models import Answer, BodyKind, LetterKind, Meeting, MeetingStatus
+from councils.papers.readiness import UNDER_WAY, remarks
+from councils.papers.uploads import present_uploads, with_uploads
+from files.gate.queries import flagged
+from files.services import may_read
+from organization import rules
+from organization.http import SignedInRequest
+from web.steps import current
+
+_ACTIONS = [
+    "arrange_agenda", "refresh_agenda", "add_agenda_block", "edit_agenda_block", "add_agenda_item", "put_on_agenda",
+    "edit_agenda_item", "remove_agenda_item", "number_consultation", "correct_consultation_number",
+    "consult_on_point", "withdraw_point", "choose_ground", "draft_consultation_letter", "edit_meeting_paper",
+    "remove_meeting_paper", "attach_to_paper", "remove_paper_attachment", "call_members",
+]  # fmt: skip
+_MOST_WAITING = 50
+
+
+def view_agenda(request: SignedInRequest, pk: int) -> HttpResponse:
+    return preparation_page(request, find_meeting(request, PREPARATION, pk))
+
+
+def preparation_page(
+    request: SignedInRequest, meeting: Meeting, *, stale: StaleAgenda | None = None, chosen: Order | None = None
+) -> HttpResponse:
+    """`stale` is the refusal of the order `chosen`, which the page then shows beside the present one."""
+    page = MeetingPage(meeting, request.user, PREPARATION, _ACTIONS)
+    rows = meeting.papers.filter(is_removed=False).select_related("item", "paper__proposal", "file")
+    rows = rows.prefetch_related("attachments__file", "attachments__same_as__paper", "attachments__same_as__file")
+    papers = list(rows)
+    letters = letter_cells(
+        meeting,
+        page.lines,
+        LetterKind.CONSULTATION,
+        may_write="draft_consultation_letter" in page.may,
+        today=page.today,
+        page=reverse(PREPARATION, args=[meeting.pk]),
+    )
+    notice = page.steps.notice_card()
+    packet = page.steps.packet_card()
+    opening = page.steps.opening()
+    changes = agenda_changes(meeting, page.parts)
+    waiting_lines = waiting_matters(meeting, request.user, page.today) if "put_on_agenda" in page.may else []
+    waiting = _waiting(meeting, waiting_lines, request.GET.get("chosen", ""))
+    steps = [notice.step, *(cell.step for cell in letters.values() if cell.step), packet.step, opening]
+    # Each of these has a primary button of its own.
+    is_interrupted = bool(stale or changes or waiting["chosen"] or not page.lines)
+    uploads = present_uploads(with_uploads(papers))
+    context = {
+        **page.context(),
+        **waiting,
+        **_attendance(meeting),
+        **_orders(page.parts, chosen),
+        "parts": agenda_rows(page.parts, papers, letters),
+        "has_items": bool(page.lines),
+        "stale": stale,
+        "changes": changes,
+        "notice": notice,
+        "packet": packet,
+        "opening": opening,
+        "primary": None if is_interrupted else current(steps),
+        "has_notice_record": page.steps.notice_dispatch is not None and rules.may(request.user, "view_dispatch"),
+        "notice_remark": _notice_remark(page, len(waiting_lines)),
+        "packet_remark": _packet_remark(page, letters.values()),
+        "point_field": PointForm.base_fields["point"],
+        "next_number": _next_number(page),
+        "remarks": remarks(meeting, page.parts) if meeting.status in UNDER_WAY else [],
+        "flagged_files": [file for file in flagged(uploads) if may_read(request.user, file.stored)],
+        "distributions": meeting.distributions.select_related("file", "paper"),
+        "follow_ups": page.follow_ups(),
+    }
+    return answer_form(request, "councils/meeting/preparation.html", context, invalid=stale is not None)
+
+
+def _waiting(meeting: Meeting, lines: Sequence[WaitingMatter], chosen_key: str) -> dict[str, object]:
+    """A task names its matter in `chosen_key`, which then comes first."""
+    shown = sorted(lines, key=lambda line: line.key != chosen_key)[:_MOST_WAITING]
+    chosen = next((line for line in shown if line.key == chosen_key), None)
+    return {
+        "waiting": shown,
+        "waiting_count": len(lines),
+        "plain_keys": [line.key for line in shown if line.is_plain],
+        "chosen": chosen,
+        # A 審査会 or a 第三者点検 hears proposals and reports only where it is the council too.
+        "is_waiting_folded": chosen is None and meeting.body.kind in (BodyKind.APPEALS, BodyKind.REVIEW),
+    }
+
+
+def _notice_remark(page: MeetingPage, waiting: int) -> str:
+    if waiting and page.lines and page.meeting.status == MeetingStatus.PREPARING:
+        return f"付議待ちの{waiting}件は含みません。"
+    return ""
+
+
+def _packet_remark(page: MeetingPage, letters: Iterable[LetterCell]) -> str:
+    unissued = sum(cell.letter is None or cell.letter.is_draft for cell in letters)
+    if unissued and page.steps.packet is None and not page.steps.has_opened:
+        return f"諮問書{unissued}件は、発出すると資料に加わります。"
+    return ""
+
+
+def _attendance(meeting: Meeting) -> dict[str, object]:
+    roll = list(meeting.attendances.seated().select_related("appointment__member"))
+    members = len(roll)
+    needed = None
+    if not roll:
+        with suppress(AmbiguousTermError):  # 出欠を入力 names it
+            members = len(roster_of(meeting.body, meeting.held_on, meeting.term))
+    with suppress(NoBodyRule):  # the remarks name it
+        needed = needed_of(rule_of(meeting.body, meeting.held_on).quorum, members)
+    return {
+        "roll": roll,
+        "members": members,
+        "needed": needed,
+        "answered": sum(row.answer != Answer.NONE for row in roll),
+        "coming": sum(row.answer in (Answer.COMING, Answer.LATE) for row in roll),
+    }
+
+
+def _orders(parts: Sequence[Part], chosen: Order | None) -> dict[str, object]:
+    order = ordering.order_of(parts)
+    if chosen is None:
+        return {"order": ordering.written(order)}
+    wanted = ordering.brought_up_to_date(chosen, order)
+    headings = {part.block.pk: part.block.heading for part in parts}
+    titles = {line.item.pk: line.item.title for part in parts for line in part.lines}
+    return {
+        "order": ordering.written(order),
+        "wanted": ordering.written(wanted),
+        "wanted_parts": [(headings[block], [titles[item] for item in items]) for block, items in wanted],
+    }
+
+
+def _next_number(page: MeetingPage) -> int | None:
+    """Return the 諮問番号 that 「論点を諮問する」 would give, where an item offers that."""
+    if "consult_on_point" in page.may and any(points.may_consult(line) for line in page.lines):
+        with suppress(NoBodyRule):
+            return points.next_number(page.meeting)
+    return None

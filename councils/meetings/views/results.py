@@ -1,0 +1,50 @@
+"""Shows the view 事後: the results with their 答申書, the minutes, and what the council has asked for."""
+
+from django.http import HttpResponse
+from django.shortcuts import render
+from django.urls import reverse
+from django.views.decorators.http import require_GET
+
+from councils.meetings.letter_cells import letter_cells
+from councils.meetings.sections import RESULTS
+from councils.meetings.views.frame import MeetingPage
+from councils.meetings.views.running import Row
+from councils.meetings.views.steps import find_meeting
+from councils.models import LetterKind, Meeting
+from organization.http import SignedInRequest
+from web.steps import current
+
+_ACTIONS = ["draft_opinion", "create_followup", "undo_outcome", "name_ward_side"]
+
+
+@require_GET
+def meeting_results(request: SignedInRequest, pk: int) -> HttpResponse:
+    return results_page(request, find_meeting(request, RESULTS, pk))
+
+
+def results_page(request: SignedInRequest, meeting: Meeting) -> HttpResponse:
+    page = MeetingPage(meeting, request.user, RESULTS, _ACTIONS)
+    letters = letter_cells(
+        meeting,
+        page.lines,
+        LetterKind.OPINION,
+        may_write="draft_opinion" in page.may,
+        today=page.today,
+        page=reverse(RESULTS, args=[meeting.pk]),
+    )
+    results = page.steps.results()
+    minutes = page.steps.minutes_card()
+    opinions = [cell.step for cell in letters.values() if cell.step]
+    context = {
+        **page.context(),
+        "parts": [
+            (part, [(Row(line, line.outcome), letters.get(line.item.pk)) for line in part.lines]) for part in page.parts
+        ],
+        "results": results,
+        "opening": page.steps.opening(),
+        "minutes": minutes,
+        "packet": page.steps.packet_card(),
+        "primary": current([results, *opinions, minutes.step]),
+        "follow_ups": page.follow_ups(),
+    }
+    return render(request, "councils/meeting/results.html", context)

@@ -1,0 +1,22 @@
+"""Shows a meeting's own address in the view that the meeting has reached."""
+
+from django.http import HttpResponse
+from django.views.decorators.http import require_GET
+
+from councils.meetings.sections import DAY, RESULTS, present_view
+from councils.meetings.views.preparation import preparation_page
+from councils.meetings.views.results import results_page
+from councils.meetings.views.running import day_page
+from councils.meetings.views.steps import find_meeting
+from organization.http import SignedInRequest
+
+
+@require_GET
+def view_meeting(request: SignedInRequest, pk: int) -> HttpResponse:
+    meeting = find_meeting(request, "view_meeting", pk)
+    view = present_view(meeting, request.user)
+    if view == RESULTS:
+        return results_page(request, meeting)
+    if view == DAY:
+        return day_page(request, meeting)
+    return preparation_page(request, meeting)

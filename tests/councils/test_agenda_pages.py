@@ -16,7 +16,7 @@ from councils.papers.services import add_paper
 from history.writing import SYSTEM
 from organization.models import Role
 from records.proposals.services import steps
-from records.sheets.kinds import LINKAGE, OUT_OF_PURPOSE
+from records.sheets.kinds import LINKAGE
 from records.states import Status
 from tests.councils.factories import AppointmentFactory, TermFactory, meeting_of
 from tests.organization.factories import person
@@ -73,17 +73,11 @@ def said(meeting):
 def test_a_file_comes_from_the_list_of_what_waits_into_a_block_that_is_made_for_it(meeting, secretariat):
     proposal = accepted(LINKAGE)
     page = reverse("put_on_agenda", args=[meeting.pk])
-    assert proposal.title in secretariat.get(page).content.decode()
+    assert proposal.title in secretariat.get(page, follow=True).text
     answer = secretariat.post(page, {"kind": "consultation", "proposal": proposal.pk})
     assert answer.status_code == 303
     assert titles(meeting) == [proposal.title]
-    assert "付議待ちの案件はありません" in secretariat.get(page).content.decode()
-
-
-def test_reports_wait_under_their_own_heading(meeting, secretariat):
-    proposal = accepted(OUT_OF_PURPOSE)
-    page = secretariat.get(reverse("put_on_agenda", args=[meeting.pk]) + "?kind=report").content.decode()
-    assert proposal.title in page
+    assert secretariat.get(page, follow=True).context["waiting"] == []
 
 
 def test_what_no_page_offers_is_not_found(meeting, secretariat):
@@ -201,11 +195,11 @@ def test_once_convened_an_item_is_not_taken_off_without_a_reason(meeting, secret
 
 
 def test_everybody_of_the_ward_reads_the_board_and_nobody_else_changes_it(meeting):
-    block_of(meeting, BlockKind.REPORT, "一")
+    block_of(meeting, BlockKind.REPORT, "一", "二")
     clerk = signed_in(Role.CLERK)
     page = clerk.get(reverse("view_agenda", args=[meeting.pk])).content.decode()
     assert "一" in page
-    assert "並び順を保存" not in page
+    assert "上へ移動" not in page
     assert arrange(clerk, meeting, shown(meeting)).status_code == 403
 
 

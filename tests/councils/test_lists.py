@@ -126,7 +126,7 @@ def test_a_new_meeting_is_of_the_body_that_met_last_unless_another_is_chosen(cli
 def test_what_is_missing_is_no_longer_asked_once_the_meeting_is_over(client, staff):
     client.force_login(staff)
     meeting = sitting(members=1)
-    pages = [reverse(name, args=[meeting.pk]) for name in ("view_meeting", "view_agenda")]
-    assert all("準備状況" in client.get(page).content.decode() for page in pages)
+    page = reverse("view_agenda", args=[meeting.pk])
+    assert "確認する事項" in client.get(page).text
     close_meeting(meeting, starts_at=time(10), ends_at=time(11), actor=SYSTEM)
-    assert not any("準備状況" in client.get(page).content.decode() for page in pages)
+    assert "確認する事項" not in client.get(page).text

@@ -1,11 +1,12 @@
 """The steps of a meeting offer what its services accept, and say what a waiting one needs."""
 
 import uuid
-from datetime import date, timedelta
+from datetime import date, time, timedelta
 
 import pytest
 from django.urls import reverse
 from django.utils import timezone
+from lxml import html
 
 from councils.agenda.services.agenda import put_on_agenda, remove_agenda_item
 from councils.meetings.services.convening import convene_meeting
@@ -26,7 +27,6 @@ from tests.records.factories import carry_on, proposal_in, the_record
 from tests.records.paper_factories import paper_draft
 from tests.seeds import seed_layouts
 from tests.wards import shared
-from web.steps import current
 
 pytestmark = pytest.mark.django_db
 
@@ -40,38 +40,35 @@ def secretary(client, staff):
     return client
 
 
-def steps_of(client, meeting):
-    return client.get(meeting.get_absolute_url()).context["steps"]
+def shown(client, meeting):
+    return client.get(reverse("view_agenda", args=[meeting.pk])).context
 
 
-def test_a_coming_meeting_is_led_to_its_packet_and_waits_for_its_day(secretary):
+def test_a_coming_meeting_is_led_from_its_notice_to_its_packet(secretary):
     seed_layouts(SYSTEM)
     meeting = meeting_of(TermFactory(), held_on=timezone.localdate() + timedelta(days=7))
-    assert current(steps_of(secretary, meeting)).button.label == "議題を選択"
     given = {"block": "consultation", "subject": "free", "title": "制度の在り方", "token": uuid.uuid4()}
-    secretary.post(reverse("add_agenda_item", args=[meeting.pk]), given)
-    number = current(steps_of(secretary, meeting)).button
-    secretary.post(number.url, {"ground": secretary.get(number.url).context["form"]["ground"].initial})
+    secretary.post(f"{reverse('add_agenda_item', args=[meeting.pk])}?numbered=1", given)
+    assert meeting.items.get().consultation.number == 1
+    assert shown(secretary, meeting)["primary"].button.label == "時刻と場所を入力"
+    meeting.store_as(SYSTEM, action="edit_meeting", starts_at=time(10), place="会議室")
 
-    convene = current(steps_of(secretary, meeting)).button.url
-    shown = secretary.get(convene)
-    assert "所在地と電話番号が未設定" in shown.content.decode()
-    given = {"issuer": shown.context["form"]["issuer"].value(), "text": "資料は後日送付します。"}
-    again = secretary.post(convene, given | {"previewed": shown.context["previewed"]})
+    convene = shown(secretary, meeting)["primary"].button.url
+    page = secretary.get(convene)
+    assert "所在地と電話番号が未設定" in page.content.decode()
+    given = {"issuer": page.context["form"]["issuer"].value(), "text": "資料は後日送付します。"}
+    again = secretary.post(convene, given | {"previewed": page.context["previewed"]})
     assert (again.status_code, Convocation.objects.exists()) == (200, False)
     assert secretary.post(convene, given | {"previewed": again.context["previewed"]}).status_code == 303
 
-    step = current(steps_of(secretary, meeting))
-    assert step.button.label == "諮問書を作成"
+    assert shown(secretary, meeting)["primary"].button.label == "根拠を選択"
     meeting.body.store_as(SYSTEM, action="edit_reference", omits_letters=True)
-    step = current(steps_of(secretary, meeting))
+    step = shown(secretary, meeting)["primary"]
     assert (step.note, step.button.label) == ("資料がありません：制度の在り方", "資料を追加")
     add_paper(meeting.items.get(), title="制度の在り方", text="１ 概要", is_ready=True, actor=SYSTEM)
-    packet = current(steps_of(secretary, meeting)).button
-    assert secretary.post(packet.url, packet.fields).headers["Location"] == meeting.get_absolute_url()
-    steps = steps_of(secretary, meeting)
-    assert current(steps) is None
-    assert (steps[2].note[:5], steps[3].due) == ("作成中です", meeting.held_on)
+    packet = shown(secretary, meeting)["primary"].button
+    secretary.post(packet.url, packet.fields)
+    assert shown(secretary, meeting)["primary"] is None
 
 
 def test_the_packet_is_out_of_date_after_each_change_of_what_it_prints_but_not_after_a_result(secretary):
@@ -91,23 +88,26 @@ def test_the_packet_is_out_of_date_after_each_change_of_what_it_prints_but_not_a
         setattr(row, name, "変更後")
         row.save_as(SYSTEM, action="edit_meeting")
         assert is_outdated(made), row
-    step = steps_of(secretary, meeting)[3]
+    step = shown(secretary, meeting)["packet"].step
     assert (step.done, step.note, step.button.label) == (False, OUTDATED, "資料一式を再作成")
     assert OUTDATED in secretary.get(reverse("meeting_papers", args=[meeting.pk])).text
 
     made = distribute(meeting, pdf(), actor=SYSTEM)
     settle_items(meeting, [item], result="approved", method="none", actor=SYSTEM)
-    assert steps_of(secretary, meeting)[3].done
+    assert shown(secretary, meeting)["packet"].step.done
     told(meeting)
-    assert steps_of(secretary, meeting)[3].button.label == "資料を追加"
+    assert shown(secretary, meeting)["packet"].step.button.label == "資料を追加"
     assert not is_outdated(Distribution(meeting=meeting))  # stored by an earlier release
-    assert steps_of(secretary, adjourned(meeting))[3].done
+    assert shown(secretary, adjourned(meeting))["packet"].step.done
 
 
 def test_a_reader_is_offered_no_step(client):
     client.force_login(person(Role.CLERK))
-    steps = steps_of(client, meeting_of(TermFactory()))
-    assert [step.button for step in steps] == [None] * 8
+    meeting = meeting_of(TermFactory())
+    told(meeting)
+    for route in ("view_agenda", "meeting_results"):
+        page = html.fromstring(client.get(reverse(route, args=[meeting.pk])).text)
+        assert page.xpath("//main//form | //main//*[contains(@class, 'btn-p')]") == []
 
 
 def test_a_new_meeting_gets_the_term_of_its_day(secretary):
@@ -133,14 +133,13 @@ def coming():
 
 
 def test_a_refused_notice_keeps_its_button_and_its_message_follows_the_sending(secretary, coming):
-    assert "所在地と電話番号が未設定" in steps_of(secretary, coming)[1].note
     url = reverse("convene_meeting", args=[coming.pk])
     assert ">発出</button>" in secretary.post(url, {"reply_by": "不明"}).text
     refusal = secretary.post(url, {"sending": "now", "means": "none"})
     assert (refusal.status_code, ">発出</button>" in refusal.text) == (422, True)
     given = {"sending": "later", "previewed": refusal.context["previewed"]}
     assert secretary.post(url, given).status_code == 303
-    assert "PDF" in [link.label for link in steps_of(secretary, coming)[1].links]
+    assert "PDFを開いて印刷" in secretary.get(coming.get_absolute_url()).text
     sent = secretary.post(url, {"sending": "now", "means": "letter"})
     assert "送付を登録しました" in secretary.get(sent["Location"]).text
 
@@ -153,10 +152,10 @@ def test_a_prepared_meeting_is_a_wait_until_its_agenda_changes(secretary, staff,
     coming.body.store_as(SYSTEM, action="edit_reference", omits_letters=True)
     assert tasks(staff, "meetings")[0].is_awaited
     assert not tasks(staff, "meetings", coming.held_on)[0].is_awaited
-    assert steps_of(secretary, coming)[1].done
+    assert shown(secretary, coming)["notice"].step.done
     remove_agenda_item(item, reason="取下げのため", actor=SYSTEM)
     assert not tasks(staff, "meetings")[0].is_awaited
-    assert steps_of(secretary, coming)[1].button.label == "開催通知を再発出"
+    assert shown(secretary, coming)["notice"].step.button.label == "開催通知を再発出"
 
 
 def test_a_request_for_a_paper_proposes_the_deadline_of_its_meeting(secretary, coming):

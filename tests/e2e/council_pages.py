@@ -59,7 +59,8 @@ def council():
         "view_agenda",
         "add_agenda_block",
         "add_agenda_item",
-        "put_on_agenda",
+        "meeting_results",
+        "distribute_papers",
         "edit_meeting",
         "convene_meeting",
         "cancel_meeting",
@@ -84,7 +85,6 @@ def council():
         Page("view_member", "shingikai", [seat.member_id]),
         Page("edit_office", "shingikai", [chair.pk]),
         *[Page(name, "shingikai", [meeting.pk]) for name in of_the_meeting],
-        Page("put_on_agenda", "shingikai", [meeting.pk], query="?kind=report"),
         Page("view_agenda", "shuno-tanto", [meeting.pk]),
         Page("home", "shingikai"),
         Page("edit_agenda_block", "shingikai", [asked.pk]),
@@ -269,7 +269,7 @@ def minutes():
     concealing = attach(
         paper, name="別紙", content=outside("hidden-layer.pdf"), file_name="別紙.pdf", actor=SYSTEM
     ).file
-    distributed_without_gate(held)
+    packet = distributed_without_gate(held)
     list_exposures.call()
     written = begin_minutes(sitting(term=term), actor=SYSTEM)
     said = add_utterance(written, speaker="委員", text="（場所名？）について伺います。", actor=SYSTEM)
@@ -301,6 +301,7 @@ def minutes():
         Page("view_minutes", "shuno-tanto", [published.pk]),
         Page("meeting_papers", "shingikai", [published.meeting_id]),
         Page("meeting_papers", "shingikai", [held.pk]),
+        Page("record_distribution", "shingikai", [packet.pk]),
         Page("file_findings", "shingikai", [concealing.pk]),
         Page("review_exposures", "kokai-tanto"),
         Page("edit_meeting_paper", "shingikai", [paper.pk]),
@@ -333,7 +334,7 @@ def letters():
     issued = council_letters.issued(council_letters.opinion_draft(meeting))
     public = council_letters.published(council_letters.opinion_draft(meeting))
     return [
-        Page("view_meeting", "shingikai", [meeting.pk]),
+        *[Page(name, "shingikai", [meeting.pk]) for name in ("view_agenda", "view_meeting", "meeting_results")],
         Page("draft_consultation_letter", "shingikai", [item.pk]),
         Page("draft_opinion", "shingikai", [item.pk]),
         *[Page("view_councilletter", "shingikai", [letter.pk]) for letter in (request, draft, public)],

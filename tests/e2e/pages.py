@@ -202,7 +202,7 @@ EXCUSED = {
     "remove_paper_attachment": "answers a POST and leads to the papers",
     "print_meeting_paper": "a PDF",
     "print_packet": "a PDF",
-    "distribute_papers": "the papers' page, refused: tests/councils/test_paper_pages.py",
+    "put_on_agenda": "leads to the view 準備",
     "begin_minutes": "answers a POST and leads to the 要録",
     "print_council_letter": "a PDF",
     "export_council_letter": "a file for Word",

@@ -40,20 +40,20 @@ def test_from_the_registration_to_the_published_minutes(ward, is_asked):
     page.get_by_label("開催日").fill(format_date(timezone.localdate(), "short"))
     page.get_by_label("開会の時刻").fill("午前10時")
     page.get_by_label("場所").fill("本庁舎5階 庁議室")
-    walk.next("登録して議題を選択")
+    walk.next("登録")
 
-    for title in (LINK, WINDOW):
-        page.get_by_label(f"選択：{title}").check()
-    walk.next("次第に追加")
+    walk.next("すべて追加")
     ward.picture(page, "council-agenda")
-    walk.next("開催通知の決裁依頼" if is_asked else "開催通知を作成")
+    if is_asked:
+        walk.next("開催通知の決裁依頼")
     heads = approve(ward, walk) if is_asked else 0
-    expect(page.get_by_role("region", name="印刷プレビュー")).to_contain_text(WINDOW)
-    page.get_by_label("送付した", exact=True).check()
-    page.locator("[name=means]").select_option(index=1)
-    walk.next("この内容で発出")
-    walk.next("資料一式を作成")
+    walk.next("発出して印刷")
+    page.get_by_label("電子メール").check()
+    walk.next("送付を登録")
+    walk.next("資料一式を確定")
     ward.work()
+    expect(page.get_by_role("link", name="資料一式のPDF")).to_be_visible(timeout=15_000)
+    walk.next("送付を登録：資料一式")
 
     walk.next("全員出席で開会")
     page.get_by_label(f"選択：{WINDOW}").check()

@@ -100,6 +100,7 @@ OF_THE_WARD = {
     "council/bodies/#",
     "council/chairings/#",
     "council/consultations/#",
+    "council/distributions/#",
     "council/minutes/import/#",
     "council/offices/#",
     "council/outcomes/#",

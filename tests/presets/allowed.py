@@ -36,6 +36,7 @@ EVENT_BUTTONS = {
     ("publish_yearly_table", "事故の年度別一覧を公表"): "YearlyTable.issued_on",
     ("record_appeal_event", "執行停止の申立てがあった"): "AppealEvent.happened_on",
     ("record_appeal_event", "申立人に結果を通知した"): "AppealEvent.happened_on",
+    ("record_distribution", "送付を登録*"): "Distribution.distributed_on",
     ("record_death", "死亡を登録"): "DisclosureRequest.death_known_on Outcome.decided_on",
     ("record_payment", "費用の受領を登録"): "Payment.paid_on",
     ("record_payment", "費用の減免を登録"): "Payment.paid_on",

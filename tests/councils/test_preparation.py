@@ -1,0 +1,155 @@
+"""A meeting's page: its three views, what waits for its agenda, its packet, and the day by which matters are due."""
+
+from datetime import time, timedelta
+
+import pytest
+from django.core.files.uploadedfile import SimpleUploadedFile
+from django.urls import reverse
+from django.utils import timezone
+
+from common.wareki import format_date
+from councils.agenda.services.agenda import add_block, add_item
+from councils.meetings.services.outcomes import record_outcome
+from councils.models import Distribution, Result
+from councils.papers.services import add_paper
+from history.writing import SYSTEM
+from notices import jobs
+from notices.models import Job
+from organization.models import Role
+from records.sheets.kinds import LINKAGE, OUTSOURCING
+from tests.councils.factories import TermFactory, meeting_of
+from tests.councils.sittings import adjourned, sitting, told
+from tests.files.conftest import pdf
+from tests.home.dashboards import tasks
+from tests.organization.factories import person
+from tests.records.factories import accepted, accepted_under_the_act, draft
+from tests.seeds import seed_layouts
+from tests.visiting import Visitor, words_of
+from tests.wards import shared
+
+pytestmark = pytest.mark.django_db
+
+
+def day(days):
+    return timezone.localdate() + timedelta(days=days)
+
+
+def coming_meeting():
+    seed_layouts(SYSTEM)
+    return meeting_of(TermFactory(), day(20), papers_due_on=day(6), starts_at=time(14), place="第1会議室")
+
+
+_rows, meeting = shared(coming_meeting)
+_people, secretary = shared(lambda: person(Role.SECRETARIAT))
+
+
+def press(visitor, page, label, **typed):
+    button = next(button for button in page.buttons() if words_of(button).startswith(label))
+    return visitor.press(page, button, typed)
+
+
+def current_view(visitor, url):
+    return next(one["label"] for one in visitor.open(url).response.context["sections"] if one["is_current"])
+
+
+def test_the_meetings_address_shows_the_view_that_it_has_reached(meeting, secretary):
+    visitor = Visitor(secretary)
+    for route in ("view_meeting", "view_agenda", "meeting_papers", "put_on_agenda"):
+        assert current_view(visitor, reverse(route, args=[meeting.pk])) == "準備"
+    held = sitting(members=1, term=meeting.term)
+    assert current_view(visitor, held.get_absolute_url()) == "当日"
+    assert current_view(Visitor(person(Role.CLERK)), held.get_absolute_url()) == "準備"
+    assert current_view(visitor, adjourned(held).get_absolute_url()) == "事後"
+    assert current_view(visitor, reverse("meeting_minutes", args=[held.pk])) == "事後"
+
+
+def test_one_press_adds_all_that_waits_with_papers_and_a_second_press_nothing(meeting, secretary):
+    earlier = sitting(members=1, term=meeting.term)
+    record_outcome(told(earlier, "持ち越した報告"), result=Result.CONTINUED, actor=SYSTEM)
+    proposals = [accepted_under_the_act(draft(kind)) for kind in (LINKAGE, OUTSOURCING)]
+    visitor = Visitor(secretary)
+    page = visitor.open(meeting.get_absolute_url())
+    assert [words_of(button) for button in page.primary()] == ["すべて追加"]
+    assert "3件を次第に追加しました" in press(visitor, page, "すべて追加").response.text
+    assert "既に次第にある" in press(visitor, page, "すべて追加").response.text
+    assert [item.proposal for item in meeting.items.all()] == [None, *proposals]
+    assert [(paper.label, paper.item.proposal) for paper in meeting.papers.all()] == [
+        ("資料1", proposals[0]),
+        ("資料2", proposals[1]),
+    ]
+
+
+def test_a_proposal_that_would_change_its_route_is_added_only_by_its_own_button(meeting, secretary):
+    asked = accepted()
+    for kind in (LINKAGE, OUTSOURCING):
+        accepted_under_the_act(draft(kind))
+    visitor = Visitor(secretary)
+    page = press(visitor, visitor.open(meeting.get_absolute_url()), "2件を追加")
+    assert not meeting.items.filter(proposal=asked).exists()
+    assert "元の手続区分には戻せません" in page.response.text
+
+
+def test_a_consultation_by_kind_gets_its_number_with_the_press(secretary):
+    meeting, proposal = meeting_of(TermFactory()), accepted()
+    visitor = Visitor(secretary)
+    press(visitor, visitor.open(reverse("choose_meeting", args=[proposal.pk])), "次第に追加")
+    assert meeting.items.get().consultation.number == 1
+
+
+def test_the_pdf_of_an_item_is_asked_for_alone_and_is_ready(meeting, secretary, client):
+    item = add_item(add_block(meeting, kind="report", actor=SYSTEM), title="研修について", actor=SYSTEM)
+    client.force_login(secretary)
+    url = f"{reverse('add_meeting_paper', args=[meeting.pk])}?item={item.pk}"
+    form = client.get(url).context["form"]
+    assert [field.name for field in form.visible_fields()] == ["number", "branch", "title", "file", "on_desk"]
+    given = {field.name: field.value() or "" for field in form.hidden_fields()}
+    client.post(url, given | {"file": SimpleUploadedFile("研修.pdf", pdf())})
+    assert (item.papers.get().label, item.papers.get().is_ready) == ("資料1", True)
+
+
+def test_a_packet_is_made_then_sent_and_its_link_stays_in_each_view(meeting, secretary):
+    add_paper(told(meeting), title="監査", text="本文", is_ready=True, actor=SYSTEM)
+    visitor = Visitor(secretary)
+    page = press(visitor, visitor.open(meeting.get_absolute_url()), "資料一式を確定")
+    assert 'hx-trigger="every 2s"' in page.response.text
+    jobs.run(Job.objects.get().pk)
+    packet = Distribution.objects.get()
+    assert packet.distributed_on is None
+    assert tasks(secretary, "meetings")[0].verb == "資料一式を送付する"
+
+    page = visitor.open(meeting.get_absolute_url())
+    assert "hx-trigger" not in page.response.text
+    assert "作成した日" in press(visitor, page, "送付を登録", distributed_on=str(day(-1))).response.text
+    press(visitor, page, "送付を登録")
+    assert Distribution.objects.get().distributed_on == day(0)
+    for route in ("view_agenda", "run_meeting", "meeting_results"):
+        text = visitor.open(reverse(route, args=[meeting.pk])).response.text
+        assert reverse("download_file", args=[packet.file_id]) in text
+    press(visitor, visitor.open(reverse("record_distribution", args=[packet.pk])), "未送付に戻す")
+    assert Distribution.objects.get().distributed_on is None
+
+
+def test_a_packet_that_failed_says_why_and_can_be_made_with_marks(meeting, secretary):
+    add_paper(told(meeting), title="監査", text="外字\ue000です", is_ready=True, actor=SYSTEM)
+    visitor = Visitor(secretary)
+    press(visitor, visitor.open(meeting.get_absolute_url()), "資料一式を確定")
+    jobs.run(Job.objects.get().pk)
+    page = visitor.open(meeting.get_absolute_url())
+    assert "外字・未対応文字" in page.response.text
+    press(visitor, page, "外字を〓にして作成")
+    jobs.run(Job.objects.latest("pk").pk)
+    assert Distribution.objects.get().distributed_on is None
+
+
+def test_adding_a_proposal_is_due_with_the_papers_and_its_clerk_reads_the_same_day(meeting, secretary):
+    meeting_of(meeting.term, day(3), papers_due_on=day(-1))  # too late for what is accepted today
+    proposal = accepted_under_the_act(draft(LINKAGE))
+    (task,) = tasks(secretary, "candidates")
+    assert (task.day, task.countdown.days > 0) == (meeting.papers_due_on, True)
+    page = Visitor(person(Role.CLERK, proposal.department)).open(proposal.get_absolute_url())
+    assert f"資料の期限 {format_date(meeting.papers_due_on, 'weekday')}" in page.response.text
+
+    visitor = Visitor(secretary)
+    page = visitor.open(task.step_url)
+    visitor.press(page, page.primary()[0])
+    assert meeting.items.get().proposal == proposal

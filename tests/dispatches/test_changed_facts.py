@@ -288,7 +288,7 @@ def test_no_notice_or_packet_names_a_withdrawn_proposal_and_the_home_tells_of_th
     )
     packet = reverse("distribute_papers", args=[meeting.pk])
     end_transaction()
-    old_page = version_in(browser(secretary).get(reverse("meeting_papers", args=[meeting.pk])), packet)
+    old_page = version_in(browser(secretary).get(packet), packet)
     withdraw_proposal(proposal, reason="取りやめのため", actor=desk.clerk)
     with refused(FactsChanged, "の案件"):
         convene_meeting(meeting, actor=SYSTEM)
@@ -327,8 +327,7 @@ def test_an_agenda_follows_its_proposals_and_the_organization(desk):
     for route in ("print_agenda", "print_convocation", "print_packet"):
         assert clerk.get(reverse(route, args=[meeting.pk])).status_code == 303, route
     assert "説明担当課" in clerk.get(reverse("meeting_papers", args=[meeting.pk])).text
-    agenda, notice = clerk.get(meeting.get_absolute_url()).context["steps"][:2]
-    assert (agenda.done, "説明担当課" in agenda.note, notice.button) == (False, True, None)
+    assert clerk.get(meeting.get_absolute_url()).context["notice"].step.button is None
     assert clerk.post(button).status_code == 303
     assert {one.pk: (one.title, one.presenter) for one in meeting.items.all()} == {
         copied.pk: ("新しい件名", "後継課"),

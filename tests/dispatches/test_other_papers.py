@@ -35,7 +35,7 @@ from tests.audits import test_audit_papers as audit_papers
 from tests.audits.factories import AuditItemFactory, planned
 from tests.audits.factories import settled as settled_audit
 from tests.councils.factories import TermFactory, meeting_of
-from tests.councils.sittings import sitting
+from tests.councils.sittings import sitting, told
 from tests.disclosures.factories import received
 from tests.dispatches.desk import TODAY, approved, browser, choose, dispatch_of, groups, office, submitted
 from tests.incidents.pages import boxes
@@ -176,6 +176,7 @@ def test_a_convocation_is_approved_as_typed_and_a_second_one_names_the_first(des
 def test_a_convocation_that_is_submitted_from_its_step_is_approved_as_its_page_opens(desk):
     meeting = meeting_of(TermFactory(), held_on=TODAY + timedelta(20), place="会議室", starts_at=time(10))
     secretary, url = browser(person(Role.SECRETARIAT, desk.department)), reverse("convene_meeting", args=[meeting.pk])
+    told(meeting)
     assert 'value="as_offered"' in secretary.get(meeting.get_absolute_url()).text
     assert secretary.post(url, AS_OFFERED)["Location"] == meeting.get_absolute_url()
     desk.department.store_as(SYSTEM, action="edit_organization", head_title="見本課長")

@@ -11,6 +11,7 @@ from councils.meetings.views import attendance, meetings, preparation, results, 
 from councils.members.views import bodies, members
 from councils.minutes.views import importing, minutes, minutes_corrections, minutes_editor
 from councils.minutes.views.publication import ConfirmPublicationView
+from councils.minutes.views.ward_side import NameWardSideView
 from councils.papers import views as papers
 from web.menu import in_menu
 from web.strike_outs import StrikeOutView
@@ -78,7 +79,7 @@ urlpatterns = [
         path("meetings/<int:pk>/attendance/exception/", running.record_exception, name="record_exception"),
         path("meetings/<int:pk>/chair/", attendance.TakeChairView.as_view(), name="take_chair"),
         path("chairings/<int:pk>/remove/", attendance.RemoveChairingView.as_view(), name="remove_chairing"),
-        path("meetings/<int:pk>/ward-side/", attendance.NameWardSideView.as_view(), name="name_ward_side"),
+        path("meetings/<int:pk>/ward-side/", NameWardSideView.as_view(), name="name_ward_side"),
         path("meetings/<int:pk>/run/", running.run_meeting, name="run_meeting"),
         path("meetings/<int:pk>/begin/", running.begin_items, name="begin_items"),
         path("outcomes/<int:pk>/undo/", running.UndoOutcomeView.as_view(), name="undo_outcome"),

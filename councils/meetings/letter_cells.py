@@ -24,6 +24,7 @@ class LetterCell:
     letter: CouncilLetter | None = None
     step: Step | None = None
     is_outgoing: bool = False
+    warning: str = ""  # what keeps the letter from being finished, or makes an issued one wrong
 
 
 def letter_cells(
@@ -63,7 +64,11 @@ def _first_step(meeting: Meeting, line: Line, kind: LetterKind, today: date) -> 
 
 
 def _begun(letter: CouncilLetter, page: str) -> LetterCell:
-    step = current(letter_steps(letter))
+    steps = letter_steps(letter)
+    step = current(steps)
+    if steps and steps[0].is_open and (step is None or not letter.is_draft):
+        button = Button("内容を確認", letter.get_absolute_url())
+        return LetterCell(letter, Step(str(letter), button=button), warning=steps[0].note)
     if step is None or step.button is None:
         return LetterCell(letter)
     button = step.button

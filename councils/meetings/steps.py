@@ -17,7 +17,6 @@ from councils.meetings.quorum import members_present
 from councils.meetings.services import convening
 from councils.meetings.services.meetings import can_open_on
 from councils.minutes import editions
-from councils.minutes.drafting import is_drafted
 from councils.minutes.services.minutes import PAPER_KIND as MINUTES_KIND
 from councils.minutes.services.minutes import lacks_ward_side, needs_reason, publication_refusal
 from councils.models import Convocation, Distribution, Meeting, MeetingStatus, Minutes, MinutesStatus
@@ -284,8 +283,7 @@ class MeetingSteps:
         button = self._button("edit_minutes", "会議要録を編集", minutes.get_absolute_url())
         if button is None:
             return Step(title, note=_BY_SECRETARIAT)
-        texts = minutes.utterances.filter(is_removed=False).values_list("text", flat=True)
-        note = "発言が未入力です。" if all(map(is_drafted, texts)) else "入力後に、確認依頼を行います。"
+        note = "入力後に、確認依頼を行います。" if minutes.has_speech else "発言が未入力です。"
         return Step(title, note=note, button=button)
 
     def _settling(self) -> Step:

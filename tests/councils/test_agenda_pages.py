@@ -3,7 +3,9 @@
 import uuid
 
 import pytest
+from django.db import connection
 from django.test import Client
+from django.test.utils import CaptureQueriesContext
 from django.urls import reverse
 from django.utils import timezone
 
@@ -73,11 +75,11 @@ def said(meeting):
 def test_a_file_comes_from_the_list_of_what_waits_into_a_block_that_is_made_for_it(meeting, secretariat):
     proposal = accepted(LINKAGE)
     page = reverse("put_on_agenda", args=[meeting.pk])
-    assert proposal.title in secretariat.get(page, follow=True).text
+    assert proposal.title in secretariat.get(meeting.get_absolute_url()).text
     answer = secretariat.post(page, {"kind": "consultation", "proposal": proposal.pk})
     assert answer.status_code == 303
     assert titles(meeting) == [proposal.title]
-    assert secretariat.get(page, follow=True).context["waiting"] == []
+    assert secretariat.get(meeting.get_absolute_url()).context["waiting"] == []
 
 
 def test_what_no_page_offers_is_not_found(meeting, secretariat):
@@ -287,12 +289,16 @@ def test_the_first_page_of_the_secretariat_shows_the_meeting_ahead(secretariat):
     assert "開催予定の会議" not in signed_in(Role.CLERK).get(reverse("home")).content.decode()
 
 
-def test_the_board_asks_as_much_for_many_items_as_for_few(meeting, secretariat, django_assert_max_num_queries):
-    block_of(meeting, BlockKind.CONSULTATION, *"一二三四五六七八九")
-    for item in AgendaItem.objects.all():
-        give_number(item, actor=SYSTEM)
-    with django_assert_max_num_queries(16):
-        secretariat.get(reverse("view_agenda", args=[meeting.pk]))
+def test_the_board_asks_as_much_for_many_items_as_for_few(meeting, secretariat):
+    counts = []
+    for names in ("一二", "三四五六七八九"):
+        for item in block_of(meeting, BlockKind.CONSULTATION, *names).items.all():
+            give_number(item, actor=SYSTEM)
+        secretariat.get(meeting.get_absolute_url())
+        with CaptureQueriesContext(connection) as queries:
+            secretariat.get(meeting.get_absolute_url())
+        counts.append(len(queries))
+    assert counts[0] == counts[1] <= 40
 
 
 def test_an_amendment_of_the_body_comes_onto_the_agenda_as_such(meeting, secretariat):

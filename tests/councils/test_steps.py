@@ -134,9 +134,10 @@ def coming():
 
 def test_a_refused_notice_keeps_its_button_and_its_message_follows_the_sending(secretary, coming):
     url = reverse("convene_meeting", args=[coming.pk])
-    assert ">発出</button>" in secretary.post(url, {"reply_by": "不明"}).text
+    button = "//form[@id='page-form']//button[contains(., '発出')]"
+    assert html.fromstring(secretary.post(url, {"reply_by": "不明"}).text).xpath(button)
     refusal = secretary.post(url, {"sending": "now", "means": "none"})
-    assert (refusal.status_code, ">発出</button>" in refusal.text) == (422, True)
+    assert (refusal.status_code, len(html.fromstring(refusal.text).xpath(button))) == (422, 1)
     given = {"sending": "later", "previewed": refusal.context["previewed"]}
     assert secretary.post(url, given).status_code == 303
     assert "PDFを開いて印刷" in secretary.get(coming.get_absolute_url()).text

@@ -8,10 +8,9 @@ from django.shortcuts import render
 from django.urls import reverse
 from django.utils import timezone
 
-from common.municipality import localize_lazy
 from councils.meetings.chairs import chair_context
 from councils.meetings.discrepancies import discrepancies
-from councils.meetings.forms.meetings import AttendanceForm, ChairForm, WardSideForm
+from councils.meetings.forms.meetings import AttendanceForm, ChairForm
 from councils.meetings.forms.replies import RepliesForm
 from councils.meetings.quorum import moments, quorum_shown
 from councils.meetings.sections import meeting_frame
@@ -24,7 +23,6 @@ from councils.meetings.views.steps import (
     MeetingPartMixin,
     find_meeting,
 )
-from councils.minutes.drafting import ward_side_of
 from councils.models import Attendance, Chairing, Meeting
 from organization import rules
 from web.editing import ActionView
@@ -148,16 +146,6 @@ class RemoveChairingView(MeetingPartMixin, ActionView):
     section = SECTION
     queryset = Chairing.objects.filter(is_removed=False)
     service = services.remove_chairing
-
-
-class NameWardSideView(MeetingFormView):
-    form_class = WardSideForm
-    service = services.name_ward_side
-    heading = localize_lazy("区側の出席者")
-    section = SECTION
-
-    def get_initial(self) -> dict[str, Any]:
-        return {"titles": "\n".join(ward_side_of(self.object))}
 
 
 def _attendances(meeting: Meeting) -> list[Attendance]:

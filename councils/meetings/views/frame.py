@@ -11,6 +11,7 @@ from councils.meetings.discrepancies import discrepancies
 from councils.meetings.forms.papers import DistributionDayForm
 from councils.meetings.sections import meeting_frame
 from councils.meetings.services.meetings import can_open_on
+from councils.minutes.forms.ward_side import WardSpeakersForm
 from councils.models import FollowUp, FollowUpStatus, Meeting
 from organization import rules
 from organization.models import User
@@ -45,6 +46,11 @@ class MeetingPage:
             "discrepancies": discrepancies(self.meeting),
             "sending_form": DistributionDayForm(initial={"distributed_on": self.today}, auto_id="packet_%s"),
         }
+
+    def ward_form(self) -> WardSpeakersForm | None:
+        if "name_ward_side" not in self.may or self.meeting.is_written:
+            return None
+        return WardSpeakersForm(meeting=self.meeting)
 
     def follow_ups(self) -> QuerySet[FollowUp]:
         """Return the 要対応事項 of this and the body's earlier meetings that the council has not been told of."""

@@ -45,6 +45,7 @@ def results_page(request: SignedInRequest, meeting: Meeting) -> HttpResponse:
         "minutes": minutes,
         "packet": page.steps.packet_card(),
         "primary": current([results, *opinions, minutes.step]),
+        "ward_form": page.ward_form(),
         "follow_ups": page.follow_ups(),
     }
     return render(request, "councils/meeting/results.html", context)

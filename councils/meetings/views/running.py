@@ -161,6 +161,7 @@ def day_page(request: HttpRequest, meeting: Meeting, **sent: Any) -> HttpRespons
         "opening": page.steps.opening(),
         "packet": page.steps.packet_card(),
         "papers": sorted((paper for line in page.lines for paper in line.papers), key=attrgetter("number", "branch")),
+        "ward_form": page.ward_form(),
         "parts": rows,
         "settle": settle,
         "needs_attendance": needs_attendance,

@@ -89,7 +89,7 @@ class DocumentRow(FieldRow):
 
 
 class AnswerForm(CaseForm):
-    """Its fields are named document-N-title and document-N-part-M-reason. For 一時保存 none of them is required."""
+    """The fields have names such as document-1-title and document-1-part-2-reason. 一時保存 requires none."""
 
     lock = forms.IntegerField(widget=forms.HiddenInput)
     absent_reason = text_box("保有していない理由", 2, required=False, help_text="例：保存期間が経過し、廃棄したため。")
@@ -216,7 +216,7 @@ class AnswerForm(CaseForm):
         rows: list[DocumentRow] = []
         for number, part_numbers in self.part_numbers.items():
             parts: list[FieldRow] = []
-            for part in part_numbers if self.is_disclosure else ():
+            for part in part_numbers:
                 fields = self._fields_of(_prefix(number, part))
                 parts.append(FieldRow(_prefix(number, part), fields, bool(parts) and _are_empty(fields.values())))
             fields = self._fields_of(_prefix(number))
@@ -396,8 +396,10 @@ def _documents_of(referral: Referral) -> list[Document]:
 
 def _attached_by_title(referral: Referral) -> dict[str, list[str]]:
     titles = {document.pk: document.opened("title") for document in _documents_of(referral)}
+    if not titles:
+        return {}
     names: dict[str, list[str]] = {}
-    for original in related_rows.standing(referral.case, "originals") if titles else ():
+    for original in related_rows.standing(referral.case, "originals"):
         if original.document_id in titles:
             names.setdefault(titles[original.document_id], []).append(original.opened("name"))
     return names

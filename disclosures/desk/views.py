@@ -81,11 +81,12 @@ def _find(request: SignedInRequest, pk: int) -> DisclosureRequest:
 
 
 def _respond(request: SignedInRequest, case: DisclosureRequest) -> HttpResponse:
-    may = rules.allowed(request.user, panels.ACTIONS, case)
+    if case.erased_on is None:
+        related_rows.prefetch_page(case)
+    may = panels.allowed_actions(request, case)
     context = {"case": case, "may": may}
     if case.erased_on is not None:
         return render(request, "disclosures/erased_request.html", context | panels.read(request, case, panels.ERASED))
-    related_rows.prefetch_page(case)
     for action in may:  # so a step need not find it again
         remember(find_request, case, request, action, case.pk)
     for letter in related_rows.every(case, "letters"):

@@ -15,6 +15,7 @@ from disclosures.cases.services.closing import close_request
 from disclosures.decisions.services.deciding import Particulars
 from disclosures.decisions.services.documents import Found, Held
 from disclosures.decisions.services.referring import answer_referral
+from disclosures.letters.services import issue_letter
 from disclosures.letters.services import words_of as letter_words
 from disclosures.letters.sources import changes_of
 from disclosures.models import Appeal, DisclosureRequest, EventKind, FeeSchedule, LetterKind, OutcomeKind, Ruling
@@ -61,7 +62,7 @@ def desk(w, case):
 def press(w, page, label, **typed):
     buttons = [button for button in page.buttons() if words_of(button).startswith(label)]
     assert buttons, (label, str(page))
-    return Visitor(w.clerk).press(page, buttons[0], typed)
+    return Visitor(w.clerk).press(page, min(buttons, key=lambda button: len(words_of(button))), typed)
 
 
 def later_steps(w, case):
@@ -125,7 +126,7 @@ def test_the_sending_of_a_refusal_closes_the_request(w):
     outcome = decided(received(), OutcomeKind.ABSENT, reason="作成していないため。")
     edited(drafted(outcome.case, paper_day=TODAY))
     press(w, desk(w, outcome.case), "発出して印刷")
-    page = press(w, desk(w, outcome.case), "送付した", means="letter", retention_years="3")
+    page = press(w, desk(w, outcome.case), "送付を登録", way="letter", retention_years="3")
     assert "請求を終了しました" in page.response.text
     assert again(outcome.case).closed_on == TODAY
 
@@ -229,7 +230,8 @@ def test_a_document_that_is_found_after_a_quashed_absence_is_decided_and_handed_
     letter = drafted(case, paper_day=TODAY, appeal=appeal)
     assert text(letter, "documents") == "1｜相談メモ｜6枚"
     assert "裁決に基づき" in letter_words(letter)["lead"]
-    issued(edited(letter, purpose="相談のため"), on=TODAY)
+    letter = edited(letter, purpose="相談のため")
+    issue_letter(letter, lock=letter.lock, **BY)
 
     page = press(w, press(w, desk(w, case), "請求者が来庁した"), "実施を登録")
     assert "枚数または単価の登録がありません" not in page.response.text

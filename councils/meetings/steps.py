@@ -172,7 +172,7 @@ class MeetingSteps:
     def packet_card(self) -> Card:
         made = self.packet
         if made is None:
-            return self._packet_to_make("資料一式を確定", "次第、資料および記録票を1つのPDFにまとめます。")
+            return self._packet_to_make("資料一式を確定", "1つのPDFにまとめます。")
         pdf = reverse("download_file", args=[made.file_id])
         if self.outdated or is_outdated(made):
             card = self._packet_to_make("資料一式を再作成", "")

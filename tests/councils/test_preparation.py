@@ -18,6 +18,7 @@ from notices.models import Job
 from organization.models import Role
 from records.sheets.kinds import LINKAGE, OUTSOURCING
 from tests.councils.factories import TermFactory, meeting_of
+from tests.councils.letters import asked
 from tests.councils.sittings import adjourned, sitting, told
 from tests.files.conftest import pdf
 from tests.home.dashboards import tasks
@@ -80,12 +81,12 @@ def test_one_press_adds_all_that_waits_with_papers_and_a_second_press_nothing(me
 
 
 def test_a_proposal_that_would_change_its_route_is_added_only_by_its_own_button(meeting, secretary):
-    asked = accepted()
+    overdue = accepted()
     for kind in (LINKAGE, OUTSOURCING):
         accepted_under_the_act(draft(kind))
     visitor = Visitor(secretary)
     page = press(visitor, visitor.open(meeting.get_absolute_url()), "2件を追加")
-    assert not meeting.items.filter(proposal=asked).exists()
+    assert not meeting.items.filter(proposal=overdue).exists()
     assert "元の手続区分には戻せません" in page.response.text
 
 
@@ -153,3 +154,14 @@ def test_adding_a_proposal_is_due_with_the_papers_and_its_clerk_reads_the_same_d
     page = visitor.open(task.step_url)
     visitor.press(page, page.primary()[0])
     assert meeting.items.get().proposal == proposal
+
+
+def test_a_consultation_letter_is_drafted_issued_and_sent_from_its_row(meeting, secretary):
+    item = asked(meeting)
+    visitor = Visitor(secretary)
+    press(visitor, visitor.open(meeting.get_absolute_url()), "諮問書を作成")
+    page = press(visitor, visitor.open(meeting.get_absolute_url()), "発出して印刷")
+    assert page.url == meeting.get_absolute_url()
+    page = press(visitor, page, "送付を登録", way="visit")
+    assert "送付済" in page.response.text
+    assert item.papers.get().title == "諮問第1号の諮問書"

@@ -120,7 +120,7 @@ def _notice_remark(page: MeetingPage, waiting: int) -> str:
 def _packet_remark(page: MeetingPage, letters: Iterable[LetterCell]) -> str:
     unissued = sum(cell.letter is None or cell.letter.is_draft for cell in letters)
     if unissued and page.steps.packet is None and not page.steps.has_opened:
-        return f"諮問書{unissued}件は、発出すると資料に加わります。"
+        return f"諮問書{unissued}件は、発出後に加わります。"
     return ""
 
 

@@ -96,7 +96,9 @@ def read(
     text: str, typed: Sequence[str], paper_day: date, keys: Sequence[str] | None = None
 ) -> tuple[list[str], dict[int, str]]:
     """What was typed for each blank as the letter spells it, and what is wrong, by the blank's position."""
-    blanks, texts, errors = blanks_of(text, keys=keys), list(typed), {}
+    blanks = blanks_of(text, keys=keys)
+    texts = list(typed)
+    errors = {}
     values: dict[int, str] = {}
     for place, (blank, given) in enumerate(zip(blanks, typed, strict=True)):
         if not (given and blank.kind):

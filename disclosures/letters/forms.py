@@ -93,8 +93,10 @@ class LetterForm(ConditionalForm):
         text = "" if section["text"] == TO_FILL else section["text"]
         self.blank_names = values.blank_names(words, text)
         added = {
-            f"blank_{number}": forms.CharField(label=one.label, required=False, max_length=200, help_text=one.help_text)
-            for number, one in enumerate(blanks.blanks_of(text, section["heading"], self.blank_names), 1)
+            f"blank_{number}": forms.CharField(
+                label=blank.label, required=False, max_length=200, help_text=blank.help_text
+            )
+            for number, blank in enumerate(blanks.blanks_of(text, section["heading"], self.blank_names), 1)
         }
         self.fields |= added
         self.needed |= set(added)
@@ -116,7 +118,7 @@ class LetterForm(ConditionalForm):
         self.needed |= set(added)
         order = []
         for name in (name for name in self.fields if name not in added):
-            order += [name, *(one for one, text_field in added.items() if text_field == name)]
+            order += [name, *(field for field, text_field in added.items() if text_field == name)]
         self.order_fields(order)
         return added
 

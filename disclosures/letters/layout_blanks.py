@@ -32,7 +32,7 @@ def unnamed_fault(path: Path, text: str) -> str:
         return ""
     open_lines = [line for line in text.splitlines() if TO_FILL in line and "{online}" not in line]
     missing = [
-        name for name, item in ITEM_OF.items() if f"{{{name}}}" not in text and any(item in one for one in open_lines)
+        name for name, item in ITEM_OF.items() if f"{{{name}}}" not in text and any(item in line for line in open_lines)
     ]
     if missing:
         places = "、".join(f"{OFFER[name].label}は「{{{name}}}」" for name in missing)

@@ -27,7 +27,8 @@ _HOURS = re.compile(f"{_CLOCK}から{_CLOCK}まで")
 
 def problems_of(text: str, paper_day: date, stored: Mapping[str, str | None]) -> Iterator[str]:
     """Judge the `stored` days and hours. Where they are unknown, a text that plainly cannot be kept is refused."""
-    first, last = stored.get("first_day"), stored.get("last_day")
+    first = stored.get("first_day")
+    last = stored.get("last_day")
     if first and last:
         if min(first, last) < paper_day.isoformat():
             yield _too_early(paper_day)
@@ -35,7 +36,8 @@ def problems_of(text: str, paper_day: date, stored: Mapping[str, str | None]) ->
             yield _DAYS_REVERSED
     else:
         yield from _written_day_problems(text, paper_day)
-    opens, closes = stored.get("opens"), stored.get("closes")
+    opens = stored.get("opens")
+    closes = stored.get("closes")
     if opens and closes:
         if closes <= opens:
             yield _HOURS_REVERSED

@@ -118,7 +118,7 @@ def require_timely(letter: Letter, words: Words, day: date) -> None:
     replaced = replaced_by(letter)
     if (replaced and replaced.counts_from) or (letter.kind == LetterKind.DECISION and COUNTED_FROM in words):
         return
-    headings = {one["key"]: one["heading"] for one in words["sections"]}
+    headings = {section["key"]: section["heading"] for section in words["sections"]}
     for name in _PERIODS:
         last = values.day_in(words, name) or _last_written_day(words, NAMED[name].section, letter.paper_day)
         # A day before the letter's own is a wish that it quotes.
@@ -133,7 +133,7 @@ def require_timely(letter: Letter, words: Words, day: date) -> None:
 
 def _last_written_day(words: Words, key: str, paper_day: date) -> date:
     """For an end that is not stored, as in a letter of an earlier release. It can only refuse a sending."""
-    text = "".join(one["text"] for one in words["sections"] if one["key"] == key)
+    text = "".join(section["text"] for section in words["sections"] if section["key"] == key)
     lines = [line for line in text.splitlines() if key != EXECUTION or "実施できる日" in line]
     return max(days_in("\n".join(lines), paper_day), default=date.max)
 

@@ -6,7 +6,7 @@ neither (disclosures.letters.told).
 """
 
 import re
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import asdict, dataclass
 from datetime import date
 from typing import Any
@@ -21,6 +21,7 @@ from printing.prose.filling import TO_FILL, letters
 VALUES = "values"
 LINES = "value_lines"
 EDITED = "edited_values"  # the names whose line was rewritten by hand after they were entered
+_DRAFTED = "drafted_value_lines"  # LINES as the layout gave them: a blank that was typed over can be filled again
 _LEAD = "lead"
 _MARK = "\ufdd0"  # a noncharacter, which stands around a name while a draft is composed
 _MARKED = re.compile(f"{_MARK}({'|'.join(NAMED)}){_MARK}")
@@ -105,9 +106,10 @@ def store_marked(words: Words, facts: Mapping[str, str], owed: Iterable[str], pa
                 text_lines[place] = line.text
                 lines.append(line)
         _set_text(words, part, "\n".join(text_lines))
-    for holder, key in [(words, "title"), (words, "to_name"), *((one, "heading") for one in words["sections"])]:
+    for holder, key in [(words, "title"), (words, "to_name"), *((section, "heading") for section in words["sections"])]:
         holder[key] = _MARKED.sub(lambda mark: facts[mark[1]] or TO_FILL, holder[key])
     words[VALUES] = values
+    words[_DRAFTED] = [asdict(line) for line in lines]
     _store_lines(words, lines)
 
 
@@ -119,12 +121,12 @@ def enter(words: Words, name: str, value: str) -> None:
         raise ValidationError(f"本文に「{spelled}」がありません。本文にも同じように記載してください。")
     for line in lines:
         before = line.text
-        for place in (place for place, one in enumerate(line.names) if one == name):
+        for place in (place for place, held in enumerate(line.names) if held == name):
             line.printed[place] = blanks.spelled(NAMED[name].kind, value, line.fixed[place])
         text_lines = _texts(words)[line.part].splitlines()
-        _set_text(words, line.part, "\n".join(line.text if one == before else one for one in text_lines))
+        _set_text(words, line.part, "\n".join(line.text if text == before else text for text in text_lines))
     words[VALUES][name] = value
-    words[EDITED] = [one for one in words.get(EDITED, []) if one != name]
+    words[EDITED] = [edited for edited in words.get(EDITED, []) if edited != name]
     _store_lines(words, lines)
 
 
@@ -138,7 +140,8 @@ def follow_text(words: Words, paper_day: date) -> set[str]:
         return set()
     stored = dict(words[VALUES])
     unclaimed = {part: text.splitlines() for part, text in _texts(words).items()}
-    kept, changed = [], []
+    kept = []
+    changed = []
     for line in lines_of(words):
         if line.text in unclaimed.get(line.part, []):
             unclaimed[line.part].remove(line.text)
@@ -148,17 +151,14 @@ def follow_text(words: Words, paper_day: date) -> set[str]:
     found: dict[str, set[str | None]] = {name: set() for name in stored}
     for name in (name for line in kept for name in line.names):
         found[name].add(stored[name])
-    lost: list[str] = []
-    for line in changed:
-        typed = _retyped(line, unclaimed.get(line.part, []), paper_day)
-        lost += [name for name in line.names if name not in typed.names]
+    drafted = [Line(**line) for line in words[_DRAFTED] if not any(found[name] for name in line["names"])]
+    for typed in _retyped_lines(changed + drafted, unclaimed, paper_day):
         for name, before, printed in zip(typed.names, typed.fixed, typed.printed, strict=False):
             found[name].add(_understood(name, printed, before, paper_day))
-        if typed.names:
-            kept.append(typed)
-    for name in lost:
-        if stored[name] and _adopt(words, kept, name, stored[name]):
-            found[name].add(stored[name])
+        kept.append(typed)
+    for name, value in stored.items():
+        if value and not found[name] and _adopt(words, kept, name, value):
+            found[name].add(value)
     words[VALUES] = {name: each.pop() if len(each) == 1 else None for name, each in found.items()}
     _store_lines(words, kept)
     return {name for line in changed for name in _rewritten(line, kept, stored, words[VALUES])}
@@ -197,19 +197,24 @@ def _marked_line(part: str, text: str, facts: Mapping[str, str]) -> Line:
     return line
 
 
-def _retyped(line: Line, text_lines: list[str], paper_day: date) -> Line:
-    """Take from `text_lines` the one that is `line` with other things in its blanks, and perhaps another ending.
+def _retyped_lines(lines: list[Line], texts: Mapping[str, list[str]], paper_day: date) -> Iterator[Line]:
+    """Yield each of the `texts` that is one of `lines` with something else in its blanks."""
+    for part, text_lines in texts.items():
+        for text in text_lines:
+            readings = [_retyped(line, text, paper_day) for line in lines if line.part == part]
+            best = max(readings, key=lambda reading: len(reading.names), default=None)
+            if best and best.names:
+                yield best
 
-    A blank that holds anything but a value has become words of the line. Without such a line, no blank is left.
-    """
+
+def _retyped(line: Line, text: str, paper_day: date) -> Line:
+    """Return `text` with those blanks of `line` that still hold a value or are open. Its ending may differ."""
     *leading, ending = line.fixed
     start = "".join(f"{re.escape(words)}(.+?)" for words in leading)
-    pattern = re.compile(f"{start}({re.escape(ending[0])}.*)" if ending else f"{start}()")
-    typed = Line(line.part, [""], [], [])
-    match = next(filter(None, map(pattern.fullmatch, text_lines)), None)
+    match = re.fullmatch(f"{start}({re.escape(ending[0])}.*)" if ending else f"{start}()", text)
     if match is None:
-        return typed
-    text_lines.remove(match.string)
+        return Line(line.part, [text], [], [])
+    typed = Line(line.part, [""], [], [])
     for words, name, printed in zip(leading, line.names, match.groups(), strict=False):
         typed.fixed[-1] += words
         if printed.removesuffix(blanks.HOUR) == TO_FILL or _understood(name, printed, words, paper_day):
@@ -229,7 +234,7 @@ def _rewritten(
     known = [name for name in line.names if before[name]]
     if not letters("".join(line.fixed)):
         return [name for name in known if not after[name]]
-    clauses = {name: clause for one in now for name, clause in one.clauses.items()}
+    clauses = {name: clause for present in now for name, clause in present.clauses.items()}
     return [name for name in known if after[name] != before[name] or clauses.get(name) != line.clauses[name]]
 
 
@@ -239,9 +244,10 @@ def _adopt(words: Words, lines: list[Line], name: str, value: str) -> bool:
     spelled = blanks.spelled(kind, value)
     part = NAMED[name].section if NAMED[name].section in _texts(words) else _LEAD
     pattern = re.compile(rf"(?<![\d,月]){re.escape(spelled)}(?={blanks.UNITS.get(kind, '')}(?![\d半]))")
+    known = {line.text: line for line in lines if line.part == part}
     places = []
     for text in _texts(words)[part].splitlines():
-        line = next((one for one in lines if one.part == part and one.text == text), Line(part, [text], [], []))
+        line = known.get(text, Line(part, [text], [], []))
         places += [(line, at, match) for at, fixed in enumerate(line.fixed) for match in pattern.finditer(fixed)]
     if len(places) != 1:
         return False

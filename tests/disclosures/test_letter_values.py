@@ -163,6 +163,8 @@ def test_a_third_party_is_told_no_day_that_is_not_stored(office):
     letter = edited(drafted(again(notified(case).case), LetterKind.THIRD_PARTY_TOLD, paper_day=ON))
     send(office, letter, text_execute_on="令和6年7月10日以降")
     assert [gap.field for gap in gaps_of(letter, words_of(letter))] == ["text_execute_on"]
+    with rolled_back():
+        assert told_by(edited(letter, execute_on="R6.7.11")).execute_on == date(2024, 7, 11)
     send(office, letter, value_execute_on="7/10")
     assert (gaps_of(letter, words_of(letter)), told_by(letter).execute_on) == ([], date(2024, 7, 10))
 

@@ -98,7 +98,7 @@ def results(office, officer):
     ]
     days = (date(2024, 7, 1), date(2024, 9, 1), date(2024, 10, 15))
     tasks = [
-        (day, group.code, task.verb, task.due_on, task.state)
+        (day, group.code, task.verb, task.day, task.target, task.state)
         for day in days
         for group in groups(officer, day)
         for task in group.rows

@@ -234,8 +234,9 @@ def _move_value(words: Words, name: str, old: date, new: date, paper_day: date) 
     if values.day_in(words, name) == old:
         values.enter(words, name, new.isoformat())
     elif not values.is_stored_in(words):
-        for section in (one for one in words["sections"] if one["key"] == NAMED[name].section):
-            section["text"] = section["text"].replace(format_date(old), format_date(new))
+        for section in words["sections"]:
+            if section["key"] == NAMED[name].section:
+                section["text"] = section["text"].replace(format_date(old), format_date(new))
 
 
 def open_offer(words: Words, since: date, day: date) -> None:

@@ -142,7 +142,9 @@ class MeetingSteps:
 
     def _issued_notice(self, title: str, convened_on: date) -> Step:
         notice = self.notice
-        links = [Link("PDF", reverse("download_file", args=[notice.file_id]))] if notice and notice.file_id else []
+        links = []
+        if notice and notice.file_id:
+            links.append(Link("開催通知のPDF", reverse("download_file", args=[notice.file_id])))
         if notice and notice.is_outdated and not self.has_opened:
             button = self._button("convene_meeting", "開催通知を再発出")
             return Step(title, note="発出後に日時または場所が変更されました。", links=links, button=button)
@@ -264,7 +266,9 @@ class MeetingSteps:
         labels = [label for label in steps if not steps[label].unneeded]
         links = list(step.links)
         if self.minutes is not None and rules.may_on(self.user, "view_minutes", self.minutes):
-            links.append(Link("会議要録を表示", self.minutes.get_absolute_url()))
+            page = self.minutes.get_absolute_url()
+            if step.button is None or step.button.url != page:
+                links.append(Link("会議要録を表示", page))
         elif self.minutes is not None and self.minutes.published_on and not links:
             links.append(Link("公表ページ", reverse("public_minutes", args=[self.meeting.token])))
         return Card(replace(step, title="会議要録", links=links), stages(labels, present))

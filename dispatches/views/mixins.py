@@ -96,6 +96,10 @@ class IssueMixin(ServiceFormView):
         return self.issuing == LEFT
 
     @property
+    def title(self) -> str:
+        return "送付済みの書類の登録" if self.has_left and self.standing.kind.ways else super().title
+
+    @property
     def is_dated_today(self) -> bool:
         """An attached PDF bears its own date."""
         kind = self.standing.kind

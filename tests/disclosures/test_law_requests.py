@@ -437,7 +437,7 @@ def test_issuing_shows_the_finished_page_and_links_to_what_is_missing(office, ca
         assert f'href="{editor}#id_{field}"' in refused.content.decode()
     typed = {name: value.replace(TO_FILL, "○") for name, value in boxes(office, editor).items()}
     office.post(editor, typed | {"number": "6総第7号", "seal": "公印省略", "to_name": "区\U000e01ef　\ue000子　様"})
-    shown = office.get(url)
+    shown = office.get(url, {"issuing": "left"})  # with the draft's own date
     assert "字形のない異体字（U+533A U+E01EF" in shown.text
     assert "PDFでは〓になります" in shown.content.decode()
     paper = shown.context["fragment"]

@@ -207,7 +207,8 @@ def test_on_screen_from_the_request_to_the_letter_that_went_out(case, office):
     sent = {name: value.replace(TO_FILL, "見本") for name, value in sent.items()}
     assert office.post(url, sent).headers["Location"] == letter_url
     url = reverse("issue_letter", args=[case.pk, letter.pk])
-    assert office.post(url, boxes(office, url) | {"sent_on": "R6.6.25"}).headers["Location"] == letter_url
+    left = {"issuing": "left", "sent_on": "R6.6.25", "means": "letter"}
+    assert office.post(url, boxes(office, url) | left).headers["Location"] == letter_url
     letter.refresh_from_db()
     assert (letter.status, letter.number) == (LetterStatus.ISSUED, "6練総情第999号")
     page = tab(office, case, "letters")

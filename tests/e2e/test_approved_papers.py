@@ -20,6 +20,7 @@ from tests.dispatches.desk import TODAY, choose
 from tests.e2e import test_request_case as request
 from tests.e2e.filing import field, heading, unfolded
 from tests.e2e.leading import Walk, follow
+from tests.e2e.rows import add_row
 from tests.e2e.test_incident_case import say_what_happened
 from tests.printing.papers import fold, text_of
 
@@ -112,8 +113,9 @@ def test_a_parents_request_to_two_organs_goes_through_a_partly_won_appeal_to_the
     field(page, "請求者の区分").select_option("法定代理人（未成年者）")
     request.fill_receipt(page)
     field(page, "本人の氏名").fill("見本　みのり")
+    add_row(page, "確認した書類")
     page.get_by_role("combobox", name="書類").nth(1).select_option("戸籍謄本")
-    page.get_by_role("textbox", name="作成").nth(1).fill(DAY)
+    page.get_by_role("textbox", name="作成").fill(DAY)
     walk.next("受付")
     address, title = page.url, heading(page).inner_text()
     field(page, "照会する課1").select_option("健康推進課")

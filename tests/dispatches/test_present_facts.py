@@ -166,7 +166,7 @@ def test_an_issued_letter_stays_and_warns_of_a_move_until_it_is_sent(desk):
     assert f"現在：{NEW}" in clerk.get(letter.get_absolute_url()).text
     assert clerk.get(url("print_address", letter)).status_code == 303
     assert NEW not in str(words_of(Letter.objects.get(pk=letter.pk)))
-    sending = groups(desk.clerk)["papers_to_send"].rows[0].url
+    sending = reverse("record_sending", args=[letter.dispatch_key])
     page, form = clerk.get(sending).text, {"sent_on": str(TODAY), "way": "letter"}
     assert ("宛先の住所が変わりました" in page, NEW in page) == (True, False)
     assert [clerk.post(sending, form | more).status_code for more in ({}, {"was_sent": "on"})] == [422, 303]

@@ -128,7 +128,7 @@ def hand_out(page, years="5"):
     """The copy is fetched at the counter and paid for; with `years` the request is closed."""
     follow(page.get_by_role("link", name="請求者が来庁した"))
     expect(page.locator("[name=sheets]")).not_to_have_value("")
-    method = page.get_by_label("写しの交付（窓口）")
+    method = page.get_by_label("写しの交付（窓口）", exact=True)
     label = "写しの交付を登録" if method.is_checked() else "実施を登録"
     if not method.is_checked():
         method.check()

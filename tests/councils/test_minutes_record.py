@@ -128,7 +128,8 @@ def test_speech_stays_in_the_box_that_it_was_entered_in(client, meeting):
         "said-opening": "（会長）開会します。",
         f"said-{first.pk}": "財産調査について\n（委員）次の議題にも関わります。",
     }
-    assert "入力した欄" in write(client, minutes, **typed).text
+    page = write(client, minutes, **typed)
+    assert (page.context["form"].errors, "入力した欄" in page.text) == ({}, True)
     told(meeting)
     write(client, minutes, **{"said-opening": "（事務局）配布資料を確認します。"})
     assert [text for _, text in printed(minutes)] == [

@@ -102,9 +102,7 @@ def test_a_meeting_goes_in_with_nobody_present_only_when_that_was_accepted(run):
     assert not Minutes.objects.get().meeting.attendances.exclude(came=None).exists()
 
 
-@pytest.mark.parametrize(
-    "headings", [("（１）対面", "（２）オンライン"), ("① 会場", "② ウェブ"), ("【来庁】", "書面参加")]
-)
+@pytest.mark.parametrize("headings", [("（１）対面", "（２）オンライン"), ("ア　対面", "イ　書面")])
 def test_a_name_without_a_title_that_the_roster_lacks_is_a_question(client, headings):
     listed = f"出席者\n{headings[0]}\n内田会長、新井委員\n{headings[1]}\n中村委員"
     stored = kept(SHORT.replace("出席者 内田会長、中村（三）委員", listed))

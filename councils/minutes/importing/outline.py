@@ -178,6 +178,8 @@ class _Outline:
                 self._follow(at, line)
             elif self.paper_from is not None and line.number >= self.paper_from:
                 line.role = Role.PAPER
+            elif self.section in PEOPLE and self._is_next_subheading(at):
+                self._take(line, self.section)
             elif heading and self._is_heading(at, heading):
                 self._open(at, line, heading)
             elif self.section == Role.UTTERANCE:
@@ -192,6 +194,8 @@ class _Outline:
         """Within what is said, one line of another role changes nothing for the next."""
         if line.role in SPEECH or self.section == Role.UTTERANCE:
             self._enter_speech(at).follow(at)
+        elif line.role == Role.HEADING and self.section in PEOPLE and not self.headings[at]:
+            return  # The list of those present goes on under its sub-heading.
         elif line.role != Role.TITLE:
             heading = self.headings[at]
             self._take(line, line.role)
@@ -206,6 +210,18 @@ class _Outline:
             self.people.append(line)
         line.role = role if line.value or line.is_chosen else Role.HEADING
         self.seen.add(role)
+
+    def _is_next_subheading(self, at: int) -> bool:
+        """Say whether the line is numbered next within the list of people, as 「（２）オンライン」 after 「（１）対面」."""
+        text, heading = self.lines[at].text, self.headings[at]
+        marker = agenda.marker_of(text)
+        if marker is None or (heading and heading.role != Role.PLACE) or agenda.is_heading_of_item(text):
+            return False
+        if self.outline and marker.follows(self.outline):
+            return False
+        listed = (line for line in self.lines[:at] if line.role in PEOPLE or line.is_chosen)
+        above = (agenda.marker_of(line.value) for line in listed)
+        return any(one and marker.follows(one) for one in above)
 
     def _is_ahead(self, at: int, *roles: Role) -> bool:
         return any(self.named.get(role, -1) > at for role in roles)

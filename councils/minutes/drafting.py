@@ -63,11 +63,6 @@ def lines_after(line: Line, lines: Sequence[Line], approval_word: str) -> list[U
     ]
 
 
-def is_drafted(text: str) -> bool:
-    """Say whether `text` is a stage direction."""
-    return text.startswith("―――")
-
-
 def ward_side_of(meeting: Meeting) -> list[str]:
     """Return the titles that were entered."""
     return list(meeting.ward_attendees.filter(is_removed=False).values_list("title", flat=True))

@@ -107,13 +107,13 @@ def test_text_without_a_speaker_and_a_members_name_are_refused_and_nothing_is_sa
 def test_one_save_edits_removes_inserts_and_moves(client, minutes):
     first, second, report = spoken(minutes)
     typed = {
-        "place": "庁議室", f"text-{first.pk}": "説明します。", f"remove-{report.pk}": "on", f"text-{report.pk}": "",
+        "place": "庁議室", f"text-{first.pk}": "説明します。\r\n二点です。", f"remove-{report.pk}": "on", f"text-{report.pk}": "",
         "transcript": "委員：質問です。", "after": first.pk, "then": f"up-{second.pk}",
     }  # fmt: skip
     save(client, minutes, opened(client, minutes) | typed)
     minutes.refresh_from_db()
     assert [(row.text, row.item) for row in said(minutes)] == [
-        ("説明します。", first.item), ("伺います。", first.item), ("質問です。", first.item),
+        ("説明します。\n二点です。", first.item), ("伺います。", first.item), ("質問です。", first.item),
     ]  # fmt: skip
     assert minutes.place == "庁議室"
 

@@ -56,7 +56,7 @@ _rows, meeting = shared(held)
 
 
 def test_minutes_begin_with_what_the_meeting_knows(secretary, meeting):
-    assert "未作成です" in secretary.get(page("meeting_minutes", meeting)).content.decode()
+    assert page("begin_minutes", meeting) in secretary.get(page("meeting_minutes", meeting), follow=True).text
     first = secretary.post(page("begin_minutes", meeting))
     assert secretary.post(page("begin_minutes", meeting)).headers["Location"] == first.headers["Location"]
     minutes = Minutes.objects.get()
@@ -149,7 +149,7 @@ def test_what_is_still_written_is_the_secretariats_alone(secretary, client, meet
     secretary.logout()
     client.force_login(person(Role.CLERK))
     assert client.get(page("view_minutes", minutes)).status_code in (403, 404)
-    assert "作成中です" in client.get(page("meeting_minutes", minutes.meeting)).content.decode()
+    assert client.get(page("meeting_minutes", meeting))["Location"] == page("meeting_results", meeting)
 
 
 def test_settled_minutes_are_not_written_in_until_they_are_sent_back_with_a_reason(secretary, meeting):
@@ -186,14 +186,15 @@ def test_two_people_at_the_headings_see_both_versions(secretary, meeting):
 
 def test_the_page_of_long_minutes_asks_no_more_than_that_of_short_ones(secretary, django_assert_num_queries, meeting):
     minutes = begin_minutes(meeting, actor=SYSTEM)
+    add_utterance(minutes, speaker="委員", text="伺います。", actor=SYSTEM)
     secretary.get(page("view_minutes", minutes))
-    with django_assert_num_queries(17):
+    with django_assert_num_queries(21):
         secretary.get(page("view_minutes", minutes))
     for number in range(20):
         Utterance(minutes=minutes, position=100 + number, speaker="委員", text="はい。").save_as(
             SYSTEM, action="add_utterance"
         )
-    with django_assert_num_queries(17):
+    with django_assert_num_queries(21):
         secretary.get(page("view_minutes", minutes))
 
 

@@ -354,7 +354,7 @@ def hold_a_meeting(city, page):
     page.get_by_label("傍聴人の数").fill("0")
     press(page, "button", "閉会して会議要録を作成")
 
-    page.get_by_label("発言の貼り付け").fill("（会長）本日の審議会はこれで終了いたします。")
+    page.get_by_label("発言の追加：閉会").fill("（会長）本日の審議会はこれで終了いたします。")
     press(page, "button", "確認依頼")
     press(page, "button", "確定")
     expect(page.get_by_label("市側の出席者")).to_be_visible()

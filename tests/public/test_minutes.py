@@ -151,7 +151,7 @@ def test_an_agenda_item_links_to_where_it_begins(client, meeting):
     minutes = publish_minutes(settled(meeting, item), actor=SYSTEM)
     root = html.fromstring(client.get(address(minutes)).text)
     (link,) = root.xpath("//section[@aria-labelledby='items']//a[contains(., $title)]/@href", title=item.title)
-    assert len(root.xpath("//dt[@id=$place]", place=link.removeprefix("#"))) == 1
+    assert len(root.xpath("//h3[@id=$place]", place=link.removeprefix("#"))) == 1
 
 
 def test_a_search_reads_the_texts_of_no_more_minutes_as_the_years_go_by(client, meeting, monkeypatch):

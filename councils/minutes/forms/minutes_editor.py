@@ -69,7 +69,7 @@ class MinutesEditorForm(SpeakerFieldsForm):
         for section in self.sections:
             if section.key:
                 label, validators = f"発言の追加：{section.title}", [text_up_to(MAX_TRANSCRIPT)]
-                self.fields[f"said-{section.key}"] = forms.CharField(label=label, required=False, validators=validators)
+                self.fields[f"said-{section.key}"] = text_box(label, required=False, validators=validators)
         for number, row in enumerate(self.utterances, self.page.start_index()):
             self._add_row(number, row)
 
@@ -94,7 +94,7 @@ class MinutesEditorForm(SpeakerFieldsForm):
         choices = [("", "議題なし"), *((pk, item.title) for pk, item in self.items.items())]
         fields = {
             "speaker": forms.CharField(label=f"発言者{number}", max_length=60),
-            "text": forms.CharField(label=f"発言{number}", validators=[long_text]),
+            "text": text_box(f"発言{number}", validators=[long_text]),
             "item": forms.TypedChoiceField(label=f"議題{number}", choices=choices, required=False, coerce=int),
             "remark": forms.CharField(label=f"注記{number}", required=False, max_length=300),
             "remove": forms.BooleanField(label=f"削除{number}", required=False),

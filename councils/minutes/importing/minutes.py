@@ -113,7 +113,7 @@ def _values(parts: dict[Role, list[Line]], doubts: list[Doubt]) -> dict[str, str
     if not when and has_day(title) and (dated := re.search(r"(?:令和|平成|昭和|\d{4}年)[^度]*?月.*?日", title)):
         when = dated[0]
     return {
-        Value.TITLE: title,
+        Value.TITLE: title.removesuffix("（案）"),  # Minutes print this mark until they are settled.
         Value.DATE: when,
         Value.PLACE: place,
         Value.OBSERVERS: observers,

@@ -3,7 +3,7 @@
 from typing import Any
 
 from django.http import HttpRequest, HttpResponse
-from django.shortcuts import get_object_or_404, render
+from django.shortcuts import get_object_or_404
 from django.urls import reverse
 from django.utils.functional import cached_property
 from django.views.decorators.http import require_GET
@@ -11,7 +11,6 @@ from django.views.decorators.http import require_GET
 from common.municipality import localize
 from common.text import row_number
 from common.views import go_to
-from councils.meetings.sections import meeting_frame
 from councils.meetings.views.steps import MeetingActionView, MeetingFormView, find_meeting
 from councils.minutes.absentees import absentees
 from councils.minutes.arrangement import arranged
@@ -38,18 +37,12 @@ from web.word import sheet_word
 
 @require_GET
 def meeting_minutes(request: HttpRequest, pk: int) -> HttpResponse:
-    """会議の要録: leads to it, or says that there is none yet."""
+    """会議の要録: leads to it, or to the meeting while there is none to read."""
     meeting = find_meeting(request, SECTION, pk)
     minutes = Minutes.objects.filter(meeting=meeting).first()
     if minutes is not None and rules.may_on(request.user, "view_minutes", minutes):
         return go_to(request, "view_minutes", pk=minutes.pk)
-    context = {
-        **meeting_frame(meeting, request.user, SECTION),
-        "is_written": minutes is not None,
-        "is_online": minutes is not None and minutes.is_being_corrected and meeting.is_public,
-        "may": rules.allowed(request.user, ["begin_minutes"], meeting),
-    }
-    return render(request, "councils/no_minutes.html", context)
+    return go_to(request, "meeting_results", pk=meeting.pk)
 
 
 class BeginMinutesView(MeetingActionView):

@@ -42,6 +42,7 @@ _MINUTES_ACTIONS = ["edit_minutes", "settle_minutes", "publish_minutes"]
 _NOTICE = "開催通知"
 _PACKET = "資料一式"
 _PACKET_STAGES = ("取りまとめ", "確定", "送付")
+_BEING_CORRECTED = "訂正中です。訂正前の内容を公開しています。"
 _BY_SECRETARIAT = "事務局が行います。"
 
 
@@ -265,11 +266,15 @@ class MeetingSteps:
         step = steps[present or "公開"]
         labels = [label for label in steps if not steps[label].unneeded]
         links = list(step.links)
-        if self.minutes is not None and rules.may_on(self.user, "view_minutes", self.minutes):
-            page = self.minutes.get_absolute_url()
+        minutes = self.minutes
+        if minutes is not None and rules.may_on(self.user, "view_minutes", minutes):
+            page = minutes.get_absolute_url()
             if step.button is None or step.button.url != page:
                 links.append(Link("会議要録を表示", page))
-        elif self.minutes is not None and self.minutes.published_on and not links:
+        elif minutes is not None:
+            step = replace(step, note="作成中です。確定後に閲覧できます。")
+        if minutes is not None and minutes.is_being_corrected and self.meeting.is_public and present != "公開":
+            step = replace(step, note=_BEING_CORRECTED)
             links.append(Link("公表ページ", reverse("public_minutes", args=[self.meeting.token])))
         return Card(replace(step, title="会議要録", links=links), stages(labels, present))
 
@@ -313,7 +318,7 @@ class MeetingSteps:
         if minutes is not None and refusal is None and editions.pending_correction(minutes):
             button = self._button("publish_minutes", "確認して公開", minutes.get_absolute_url())
             if minutes.is_being_corrected:
-                return Step(title, note="訂正中です。訂正前の内容を公開しています。", links=[link], button=button)
+                return Step(title, note=_BEING_CORRECTED, links=[link], button=button)
             return Step(title, note="公開を停止しています。確定後に公開できます。", button=button)
         if minutes is None or minutes.status != MinutesStatus.SETTLED:
             return Step(title, note="閉会し、会議要録を確定した後に公開できます。")

@@ -56,7 +56,7 @@ def test_a_follow_up_is_taken_from_what_was_said_on_the_page(meeting):
     assert client.post(address, given | {"task": "調査"}).status_code == 422
     row = FollowUp.objects.get()
     assert (row.utterance, row.status) == (said, FollowUpStatus.OPEN)
-    assert row.task in client.get(reverse("view_meeting", args=[meeting.pk])).content.decode()
+    assert row.task in client.get(reverse("meeting_results", args=[meeting.pk])).content.decode()
 
 
 def test_the_owing_department_answers_and_another_does_not(meeting):

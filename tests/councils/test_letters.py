@@ -126,8 +126,7 @@ def test_a_consultation_goes_over_two_meetings_to_its_published_opinion_with_not
 
     choose()
     visitor = Visitor(w.secretary)
-    page = press(visitor, visitor.open(w.meeting.get_absolute_url()), "諮問書を作成")
-    page = press(visitor, page, "下書き作成")
+    page = press(visitor, visitor.open(reverse("view_agenda", args=[w.meeting.pk])), "諮問書を作成")
     approve_and_issue(press(visitor, page, "保存", document_number="見本第7号", reasons="手順を改めるため。"))
     request = "".join(text_of(content_of(w.item.papers.get().file)).split())
     assert [words for words in (TITLE, "見本甲様", "区長", "第129条", "手順を改めるため") if words not in request] == []
@@ -135,12 +134,12 @@ def test_a_consultation_goes_over_two_meetings_to_its_published_opinion_with_not
     assert letter_tasks(w.secretary) == []
 
     second = sitting(members=0, term=w.term, held_on=TODAY)
-    page = press(visitor, visitor.open(second.get_absolute_url()), "持越しの議題を追加")
+    page = press(visitor, visitor.open(reverse("view_agenda", args=[second.pk])), "次第に追加")
     assert "改めて追加" not in page.response.text
     assert [*second.papers.values_list("title", "is_ready")] == [("諮問第1号の諮問書", True)]
     decide(second, result=Result.CONDITIONAL, conditions=CONDITIONS)
 
-    press(visitor, follow_task(w.secretary, "opinions_to_draft", "下書き作成"), "保存")
+    press(visitor, follow_task(w.secretary, "opinions_to_draft", "答申書を作成"), "保存")
     opinion = CouncilLetter.objects.get(kind=LetterKind.OPINION)
     assert browser(w.clerk).get(opinion.get_absolute_url()).status_code == 404
     page = follow_task(w.secretary, "council_letter_drafts", "会長の確認を記録")
@@ -170,13 +169,10 @@ def test_a_continued_item_is_offered_to_a_later_meeting_only(w):
     sitting(members=0, term=w.term, held_on=TODAY - timedelta(40))
     later = sitting(members=0, term=w.term, held_on=TODAY)
     (task,) = tasks(w.secretary, "carried_items")
-    assert task.step_url == reverse("view_agenda", args=[later.pk])
     visitor = Visitor(w.secretary)
-    page = visitor.open(f"{reverse('put_on_agenda', args=[later.pk])}?kind=consultation")
-    assert "案件以外の議題を追加" in page.response.text
-    text = press(visitor, page, "持越しの議題を追加").response.text
-    assert "1件追加しました" in text
-    assert "確認して確定してください" not in text
+    text = press(visitor, visitor.open(task.step_url), "次第に追加").response.text
+    assert later.items.get().consultation == w.item.consultation
+    assert "未確定" not in text
 
 
 def test_an_attached_draft_does_not_outlive_the_result_or_the_number_that_it_states(w):
@@ -335,15 +331,18 @@ def test_a_dropped_draft_does_not_keep_a_mistaken_number(w):
 
 
 def test_past_meetings_and_a_body_without_letters_raise_no_task(w):
+    def results_of(meeting):
+        return browser(w.secretary).get(reverse("meeting_results", args=[meeting.pk])).text
+
     past = letters.decided(letters.asked(sitting(members=0, term=w.term)))
     record_outcome(letters.asked(w.meeting), result=Result.APPROVED, settled_before=True, actor=SYSTEM)
     assert letter_tasks(w.secretary) == []
-    assert reverse("draft_opinion", args=[past.pk]) in browser(w.secretary).get(past.meeting.get_absolute_url()).text
+    assert reverse("draft_opinion", args=[past.pk]) in results_of(past.meeting)
     letters.decided(w.item)
     assert letter_tasks(w.secretary) == ["opinions_to_draft"]
     stored(w.meeting.body, omits_letters=True)
     assert letter_tasks(w.secretary) == []
-    assert "答申書" not in browser(w.secretary).get(w.meeting.get_absolute_url()).text
+    assert "答申書" not in results_of(w.meeting)
     with refused(DomainError, "使用しない設定"):
         letters.drafted(w.item)
 

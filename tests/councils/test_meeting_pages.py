@@ -137,7 +137,7 @@ def test_the_notice_is_previewed_whole_and_numbered_on(secretary):
         "問合せ先",
     ):
         assert words in shown.context["fragment"]
-    assert ("発出</button>" in shown.text, "仮" in shown.context["fragment"]) == (True, False)
+    assert ("発出して印刷" in shown.text, "仮" in shown.context["fragment"]) == (True, False)
     assert secretary.post(url, {"text": "（記入してください）"}).status_code == 422
     assert not Convocation.objects.exists()
     secretary.post(url, {"issuer": "審議会会長"})
@@ -253,7 +253,7 @@ def test_the_ward_side_is_offered_from_the_agenda(secretary):
     meeting = sitting(members=1, term=earlier.term)
     item = consulted(meeting, accepted())
     add_item(item.block, title="制度の在り方", presenter="税務課", actor=SYSTEM)
-    offered = secretary.get(page("name_ward_side", meeting)).context["form"]["titles"].value().splitlines()
+    offered = secretary.get(page("name_ward_side", meeting)).context["form"].offered
     assert offered == ["総務部長", "情報公開課長", "情報政策課長", "税務課長"]
     secretary.post(page("name_ward_side", meeting), {"titles": "税務課長\n総務部長\n税務課長\n"})
     assert list(meeting.ward_attendees.values_list("title", flat=True)) == ["税務課長", "総務部長"]

@@ -65,16 +65,17 @@ def test_from_the_registration_to_the_published_minutes(ward, is_asked):
     page.get_by_label("傍聴人の数").fill("1")
     walk.next("閉会して会議要録を作成")
 
-    page.get_by_label("発言の貼り付け").fill(TRANSCRIPT)
+    page.get_by_text("反訳の全文をまとめて貼り付ける").click()
+    page.get_by_label("反訳の全文", exact=False).fill(TRANSCRIPT)
     walk.next("保存")
     ward.picture(page, "council-minutes")
     walk.next("確認依頼")
     walk.next("確定して公開の決裁依頼" if is_asked else "確定")
-    expect(page.get_by_label("区側の出席者")).to_have_value(re.compile("課長"))
+    page.get_by_role("checkbox", name=re.compile("課長")).first.check()
     walk.next("確定して公開の決裁依頼" if is_asked else "確定")
     heads += approve(ward, walk) if is_asked else 0
     walk.next("公開")
-    assert walk.loads + heads <= 15 + 2 * ADDED * is_asked <= 30
+    assert walk.loads + heads <= 17 + 2 * ADDED * is_asked <= 30
     assert warnings == []
 
     ward.settle()

@@ -13,7 +13,6 @@ from django.utils.html import format_html
 from common import wareki
 from common.formfields import ClockField
 from common.forms import WardForm
-from common.municipality import localize_lazy
 from common.validators import long_text, reason_text
 from councils.agenda.numbering import next_meetings, term_on
 from councils.meetings import stretches
@@ -365,13 +364,3 @@ class ChairForm(WardForm):
         ]
         self.fields["attendance"].queryset = meeting.attendances.seated().select_related("appointment__member")
         self.fields["from_item"].queryset = meeting.items.filter(is_removed=False)
-
-
-class WardSideForm(WardForm):
-    """区側の出席者: one title a line."""
-
-    titles = text_box(localize_lazy("区側の出席者（1行に1職名）"), rows=8, required=False, validators=[long_text])
-
-    def clean_titles(self) -> list[str]:
-        """Each title once, in the order typed."""
-        return list(dict.fromkeys(filter(None, map(str.strip, self.cleaned_data["titles"].splitlines()))))

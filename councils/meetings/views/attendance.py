@@ -114,9 +114,6 @@ class RecordRepliesView(MeetingFormView):
     service = record_replies
     success_message = "書面の回答を保存しました。"
 
-    def get_next_url(self, result: Any) -> Any:
-        return self.object
-
     def page_context(self, form: Any) -> dict[str, Any]:
         return _replies(self.request, self.object, form)
 

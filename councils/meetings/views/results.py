@@ -40,6 +40,7 @@ def results_page(request: SignedInRequest, meeting: Meeting) -> HttpResponse:
         "parts": [
             (part, [(Row(line, line.outcome), letters.get(line.item.pk)) for line in part.lines]) for part in page.parts
         ],
+        "has_opinions": bool(letters),
         "results": results,
         "opening": page.steps.opening(),
         "minutes": minutes,

@@ -7,7 +7,7 @@ from django.urls import reverse
 
 from disclosures.appeals import hearing_steps, searches
 from disclosures.appeals.bundles import LEADS
-from disclosures.appeals.decisions import documents_of, notice_of, result_words
+from disclosures.appeals.decisions import documents_of, kind_before, notice_of, result_words
 from disclosures.appeals.notices import owed
 from disclosures.appeals.proceedings import lateness, open_order, pending, why_moot
 from disclosures.appeals.rules import NOTICES, as_ruled, not_carried_out, overturns
@@ -20,10 +20,11 @@ from disclosures.cases.steps.progress import Progress, day_text
 from disclosures.kinds import RequestKind
 from disclosures.letters.gaps import why_barred
 from disclosures.letters.subjects import PARTY_LETTERS, REPEATED, Subject
-from disclosures.models import Appeal, AppealParty, Letter, LetterKind, LetterStatus
+from disclosures.models import Appeal, AppealParty, Letter, LetterKind, LetterStatus, OutcomeKind
 from dispatches.models import UNDELIVERED
 from web.steps import Button, Link, Step, Wait, awaited, current
 
+_UNEXAMINED = (OutcomeKind.ABSENT, OutcomeKind.EXISTENCE_REFUSED, OutcomeKind.DISMISSED)
 _NAMED = (LetterKind.ORDER, LetterKind.DEFENCE, LetterKind.RULING)
 
 
@@ -256,8 +257,8 @@ def _decision_to_enter(progress: Progress, appeal: Appeal) -> Iterator[Step]:
     if searches.awaited_referrals(progress.case):
         yield Step(title)
         return
-    is_disclosure = progress.case.kind == RequestKind.DISCLOSURE
-    if is_disclosure and not (documents_of(appeal) or searches.referrals_after(appeal)):
+    is_unexamined = progress.case.kind == RequestKind.DISCLOSURE and kind_before(appeal) in _UNEXAMINED
+    if is_unexamined and not (documents_of(appeal) or searches.referrals_after(appeal)):
         links = progress.links("照会せずに文書を入力", "edit_documents")
         if button := progress.button("所管課に照会", "refer_request"):
             note = "裁決に従って、対象文書を改めて特定します。"

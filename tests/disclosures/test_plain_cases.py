@@ -150,7 +150,7 @@ def test_a_name_in_the_lists_search_leads_to_the_logged_search(w):
 def test_one_press_confirms_the_receipt_and_the_proofs_of_a_second_request(w):
     first = received(TODAY)
     page = press(w, desk(w, first), "同じ請求者の別の請求")
-    assert "前の請求と同じ（窓口、個人番号カード）" in page.response.text
+    assert f"{first.number}と同じ（窓口、個人番号カード）" in page.response.text
     for typed in ({}, {"visit": "same", "name": "見本　次郎"}, {"visit": "same", "intake": "post"}):
         assert press(w, page, "受付", subject="別の記録", **typed).status == 422
     assert press(w, page, "受付", subject="別の記録", visit="same").status == 200

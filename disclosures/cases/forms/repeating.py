@@ -28,7 +28,8 @@ class RepeatRequestForm(ReceiveRequestForm):
 
     def _offer_visit(self) -> None:
         papers = "、".join(proof.kind.name for proof in self.earlier_proofs)
-        choices = [(_SAME, f"前の請求と同じ（{self.earlier.get_intake_display()}、{papers}）"), (_OTHER, "異なる")]
+        same = f"{self.earlier.number}と同じ（{self.earlier.get_intake_display()}、{papers}）"
+        choices = [(_SAME, same), (_OTHER, "異なる")]
         self.fields["visit"] = forms.ChoiceField(
             label="受付の方法と確認した書類", required=False, choices=choices, widget=AskingRadios
         )

@@ -23,6 +23,7 @@ from web.conditional import ConditionalForm
 from web.forms import CaseForm, LockedForm, area, day_box, text_box
 
 _EXECUTION = "text_execution"
+_VALUE_LENGTH = 40
 VALUE = "value_"  # before the name of a stored value, in the name of its field
 
 
@@ -94,7 +95,10 @@ class LetterForm(ConditionalForm):
         self.blank_names = values.blank_names(words, text)
         added = {
             f"blank_{number}": forms.CharField(
-                label=blank.label, required=False, max_length=200, help_text=blank.help_text
+                label=blank.label,
+                required=False,
+                max_length=_VALUE_LENGTH if blank.kind else 200,
+                help_text=blank.help_text,
             )
             for number, blank in enumerate(blanks.blanks_of(text, section["heading"], self.blank_names), 1)
         }
@@ -112,7 +116,7 @@ class LetterForm(ConditionalForm):
             if texts.get(blank.section) == values.spelled_in(words, name):  # the text is its own field
                 continue
             self.fields[VALUE + name] = forms.CharField(
-                label=blank.label, required=False, max_length=200, help_text=blanks.HELP[blank.kind]
+                label=blank.label, required=False, max_length=_VALUE_LENGTH, help_text=blanks.HELP[blank.kind]
             )
             added[VALUE + name] = f"text_{blank.section}"
         self.needed |= set(added)

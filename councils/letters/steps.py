@@ -1,17 +1,13 @@
-"""Lists the steps of one letter, and the step that each letter is among those of its meeting."""
+"""Lists the steps of one letter."""
 
-from collections.abc import Sequence
 from dataclasses import replace
-from datetime import date
 
 from django.urls import reverse
 
 from common.publication import pending_note
 from common.wareki import format_date
-from councils.agenda.agenda import Line
 from councils.letters import drafting, obstacles, queries
-from councils.letters.services.drafts import DRAFT_ACTIONS
-from councils.models import CouncilLetter, LetterKind, MeetingStatus
+from councils.models import CouncilLetter
 from dispatches import kinds
 from dispatches.models import Status
 from dispatches.services.approvals import Standing
@@ -19,8 +15,6 @@ from dispatches.steps import UNDER_WAY, paper_step, request_step
 from files.gate.queries import flagged
 from history.facts import REFRESH, summary
 from web.steps import Button, Link, Step
-
-_DRAFT_LABELS = {LetterKind.CONSULTATION: "諮問書を作成", LetterKind.OPINION: "答申書を作成"}
 
 
 def letter_steps(letter: CouncilLetter) -> list[Step]:
@@ -120,67 +114,3 @@ def _publication(letter: CouncilLetter) -> Step:
     if publication and publication.withheld_reason:
         return replace(step, optional=True, note=f"公開しない理由：{publication.withheld_reason}")
     return replace(step, note="会議要録と並べて公開します。", links=[Link("公開しない", withhold)])
-
-
-class MeetingLetters:
-    """Gives a meeting its steps for the letters, with the same few queries for an agenda of any length."""
-
-    def __init__(self, lines: Sequence[Line], today: date, *, may_write: bool) -> None:
-        self.lines = [line for line in lines if line.item.consultation_id]
-        self.today = today
-        self.may_write = may_write
-        rows = CouncilLetter.objects.current().filter(
-            consultation__in=[line.item.consultation_id for line in self.lines]
-        )
-        letters = list(rows.with_dispatch())
-        self.issued = [letter for letter in letters if not letter.is_draft]
-        # A correction's draft comes after the letter that it is to replace, and takes its place here.
-        shown = letters if may_write else self.issued
-        self.letters: dict[tuple[int | None, str], CouncilLetter] = {
-            (letter.consultation_id, letter.kind): letter for letter in shown
-        }
-        keys = [letter.pk for letter in self.issued]
-        self.outdated = set(queries.outdated().filter(pk__in=keys))
-        self.to_publish = set(queries.to_publish().filter(pk__in=keys))
-
-    def steps(self, kind: LetterKind) -> list[Step]:
-        steps = []
-        for line in self.lines:
-            if kind == LetterKind.OPINION and not (line.outcome and line.outcome.result in queries.DECISIONS):
-                continue
-            step = Step(f"{kind.label}（{line.item.consultation}）")
-            letter = self.letters.get((line.item.consultation_id, kind))
-            if letter is not None:
-                steps.append(self._begun(step, letter))
-            elif queries.has_letters(line.item):
-                steps.append(self._to_begin(step, line, kind))
-        if self.may_write:
-            return steps
-        return [replace(step, button=None) for step in steps]
-
-    def _to_begin(self, step: Step, line: Line, kind: LetterKind) -> Step:
-        meeting = line.item.meeting
-        button = Button(_DRAFT_LABELS[kind], reverse(DRAFT_ACTIONS[kind], args=[line.item.pk]))
-        if kind == LetterKind.OPINION and line.outcome and line.outcome.expects_opinion:
-            return replace(step, note="審議の結果と条件から作成します。", button=button)
-        if kind == LetterKind.CONSULTATION and meeting.status != MeetingStatus.CLOSED:
-            has_begun = meeting.status == MeetingStatus.OPEN or meeting.held_on < self.today
-            return replace(step, optional=has_begun, note="議題から作成し、資料に加えます。", button=button)
-        links = [Link(button.label, button.url)] if self.may_write else []
-        return replace(step, unneeded=True, note="このシステムでは作成していません。", links=links)
-
-    def _begun(self, step: Step, letter: CouncilLetter) -> Step:
-        name = letter.get_kind_display()
-        page = letter.get_absolute_url()
-        if letter in self.outdated:
-            return replace(step, note=obstacles.OUTDATED, button=Button(f"{name}を確認", page))
-        if letter.stage in UNDER_WAY:
-            issue_url = _url("issue_council_letter", letter)
-            return paper_step(step, letter.stage, letter.dispatch_key, paper=name, url=page, issue_url=issue_url)
-        if letter.is_draft or letter.issued_on is None:
-            return replace(step, note="下書きがあります。", button=Button(f"{name}の下書きを表示", page))
-        if letter in self.to_publish:
-            return replace(
-                step, note="送付済みです。", button=Button("答申書を確認して公開", _url("publish_opinion", letter))
-            )
-        return replace(step, done=True, note=f"{format_date(letter.issued_on)}発出", links=[Link(name, page)])

@@ -63,7 +63,7 @@ def next_meeting(meeting):
 
 
 def printed(letter):
-    pdf = output.print_one(sheets.get(letter.sheet_code), letter, timezone.localdate())
+    pdf = output.print_one(sheets.get(letter.sheet_code), letter, timezone.localdate(), allow_missing=False)
     return "".join("".join(pages_of(pdf)).split())
 
 

@@ -105,6 +105,17 @@ MEETINGS = [
         filing_before_a_council,
         lambda w: points.consult_on_point(w.item, point="保存期間", actor=w.secretary),
         lambda w: points.withdraw_point(w.item, reason=REASON, actor=w.secretary),
+        stays={"AgendaItem.position: *": "it goes behind the other reports"},
+        stays_again=dict.fromkeys(
+            [
+                "AgendaBlock * heading=諮問 *",
+                "AgendaItem.block_id: *",
+                "AgendaItem.consultation_id: *",
+                "CouncilLetter * consultation_number=1 *",
+                "Dispatch * kind=council-letter *",
+            ],
+            "the block, the 諮問 and its draft are made anew, under the same number",
+        ),
     ),
     Pair(
         "create_meeting",

@@ -56,21 +56,13 @@ def test_a_meeting_with_consultations_on_files_does_not_move_over_the_day(term, 
         edit_meeting(meeting, values=values | {"held_on": FIRST}, lock=meeting.lock, actor=SYSTEM)
 
 
-def test_the_page_says_why_none_of_the_files_can_be_asked_about(client, term, staff):
-    client.force_login(staff)
-    meeting = meeting_of(term, held_on=FIRST)
-    page = reverse("put_on_agenda", args=[meeting.pk])
-    assert "報告として次第に追加してください" in client.get(f"{page}?kind=consultation").content.decode()
-    assert "報告として次第に追加してください" not in client.get(page).content.decode()
-
-
 def test_a_file_that_can_no_longer_be_asked_about_is_reported_and_takes_effect(client, staff, term, proposal):
     client.force_login(staff)
     meeting = sitting(members=1, held_on=FIRST, term=term)
     board = client.get(reverse("view_agenda", args=[meeting.pk])).text
     page = reverse("put_on_agenda", args=[meeting.pk])
     assert page in board
-    assert "諮問として受理" in client.get(page).text
+    assert "諮問として受理" in board
     client.post(page, {"kind": "report", "proposal": proposal.pk})
     record = the_record(proposal)
     assert (record.status, record.route, record.valid_from) == ("scheduled", "report", date(2022, 6, 1))

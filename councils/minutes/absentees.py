@@ -13,7 +13,7 @@ from councils.models import Meeting, Minutes, Office, Utterance
 def speakers_of(meeting: Meeting, titles: Iterable[str] = ()) -> Speakers:
     """Return who may speak: the usual roles, the members, the 区側 and `titles`."""
     members = [row.member for row in meeting.attendances.select_related("appointment__member")]
-    names = [Name(one.surname, one.distinction, one.given_name) for one in members]
+    names = [Name(member.surname, member.distinction, member.given_name) for member in members]
     return Speakers(names, [*ward_side_of(meeting), *titles])
 
 

@@ -11,7 +11,8 @@ from councils.minutes.drafting import heading_of, lines_after, lines_before
 from councils.models import AgendaItem, Meeting, Minutes, Utterance
 from councils.models.minutes import LineKind
 
-OPENING, CLOSING = "opening", "closing"
+OPENING = "opening"
+CLOSING = "closing"
 
 
 @dataclass
@@ -87,7 +88,8 @@ def sections_of(rows: Sequence[Utterance], lines: Sequence[Line]) -> list[Sectio
         if not row.kind:
             found[-1].speech.append(row)
     closing = found.pop() if len(found) > 1 and found[-1].item is None else Section("", "")
-    closing.key, closing.title = CLOSING, "閉会"
+    closing.key = CLOSING
+    closing.title = "閉会"
     last = {section.item.pk: section for section in found if section.item}
     for line in lines:
         if line.item.pk not in last:

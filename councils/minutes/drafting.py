@@ -53,13 +53,13 @@ def lines_after(line: Line, lines: Sequence[Line], approval_word: str) -> list[U
     if line.outcome is None:
         return []
     vote = line.outcome.vote_id
-    together = [one for one in lines if one.outcome and one.outcome.vote_id == vote] if vote else [line]
+    together = [other for other in lines if other.outcome and other.outcome.vote_id == vote] if vote else [line]
     if together[-1] is not line:
         return []
     return [
-        Utterance(kind=LineKind.RESULT, item=one.item, text=_result(one, one.outcome, together, approval_word))
-        for one in together
-        if one.outcome
+        Utterance(kind=LineKind.RESULT, item=other.item, text=_result(other, other.outcome, together, approval_word))
+        for other in together
+        if other.outcome
     ]
 
 
@@ -106,7 +106,7 @@ def _result(line: Line, outcome: Outcome, together: Sequence[Line], approval_wor
     phrase = outcome.phrase
     if outcome.result in APPROVALS and approval_word not in phrase:
         phrase += f"（{approval_word}）"
-    others = [_name(one) for one in together if one is not line]
+    others = [_name(other) for other in together if other is not line]
     parts = {
         f"{_name(line)}の結果": f"論点について、{phrase}" if line.item.point else phrase,
         "採決": _vote(outcome.vote, others) if outcome.vote else "",

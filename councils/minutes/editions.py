@@ -44,9 +44,9 @@ def published_utterances(rows: Iterable[Minutes]) -> dict[int, list[Utterance]]:
     for pk, kept in snapshots.items():
         found[pk] = [
             Utterance(
-                kind=one.get("kind", ""), speaker=one["speaker"], text=one["text"], item=items.get(one["item_id"])
+                kind=said.get("kind", ""), speaker=said["speaker"], text=said["text"], item=items.get(said["item_id"])
             )
-            for one in kept["said"]
+            for said in kept["said"]
         ]
     return found
 

@@ -26,7 +26,7 @@ def values(minutes: Minutes) -> Mapping[str, Any]:
     A line of the record also has its `kind`. The title of unsettled minutes ends with （案）.
     """
     title = minutes.title if minutes.settled_on else f"{minutes.title.removesuffix(DRAFT_MARK)}{DRAFT_MARK}"
-    return {**_head(minutes), "title": title, "said": [_printed(one) for one in arranged(minutes)]}
+    return {**_head(minutes), "title": title, "said": [_printed(row) for row in arranged(minutes)]}
 
 
 def _printed(row: Utterance) -> dict[str, Any]:

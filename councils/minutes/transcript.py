@@ -61,7 +61,8 @@ class Transcript:
 def read_transcript(text: str, meeting: Meeting, lines: Sequence[Line]) -> Transcript:
     """`lines`: the agenda, whose titles divide the text. Raises UnassignedTextError, UnreadableFileError."""
     source = source_of(split_lines(text), [])
-    doubts, speakers = source.doubts, speakers_of(meeting)
+    doubts = source.doubts
+    speakers = speakers_of(meeting)
     items = [_as_read(place, line) for place, line in enumerate(lines)]
     read = [TextLine(number, words, words) for number, words in source.lines]
     reader = SpeechReader(read, 0, items, speakers, doubts, is_transcript=True)

@@ -107,7 +107,8 @@ def test_text_without_a_speaker_and_a_members_name_are_refused_and_nothing_is_sa
 def test_one_save_edits_removes_inserts_and_moves(client, minutes):
     first, second, report = spoken(minutes)
     typed = {
-        "place": "庁議室", f"text-{first.pk}": "説明します。\r\n二点です。", f"remove-{report.pk}": "on", f"text-{report.pk}": "",
+        "place": "庁議室", f"text-{first.pk}": "説明します。\r\n二点です。", f"remove-{report.pk}": "on",
+        f"text-{report.pk}": "",
         "transcript": "委員：質問です。", "after": first.pk, "then": f"up-{second.pk}",
     }  # fmt: skip
     save(client, minutes, opened(client, minutes) | typed)

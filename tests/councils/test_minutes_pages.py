@@ -56,7 +56,7 @@ _rows, meeting = shared(held)
 
 
 def test_minutes_begin_with_what_the_meeting_knows(secretary, meeting):
-    assert page("begin_minutes", meeting) in secretary.get(page("meeting_minutes", meeting), follow=True).text
+    assert page("begin_minutes", meeting) in secretary.get(page("meeting_results", meeting)).text
     first = secretary.post(page("begin_minutes", meeting))
     assert secretary.post(page("begin_minutes", meeting)).headers["Location"] == first.headers["Location"]
     minutes = Minutes.objects.get()

@@ -133,7 +133,8 @@ def test_speech_stays_in_the_box_that_it_was_entered_in(client, meeting):
     told(meeting)
     write(client, minutes, **{"said-opening": "（事務局）配布資料を確認します。"})
     assert [text for _, text in printed(minutes)] == [
-        "開会します。", "配布資料を確認します。", FIRST, "次の議題にも関わります。", SECOND, "報告（１）監査について", "閉会します。",
+        "開会します。", "配布資料を確認します。", FIRST, "次の議題にも関わります。",
+        SECOND, "報告（１）監査について", "閉会します。",
     ]  # fmt: skip
 
 

@@ -55,9 +55,11 @@ class MinutesEditorForm(SpeakerFieldsForm):
 
     def __init__(self, data: QueryDict | None = None, *, minutes: Minutes, page: str | None = None) -> None:
         super().__init__(None if data is None else data.copy())
-        self.minutes, self.lines = minutes, agenda_lines(minutes.meeting)
+        self.minutes = minutes
+        self.lines = agenda_lines(minutes.meeting)
         rows = arranged(minutes, self.lines)
-        self.sections, self.absent = sections_of(rows, self.lines), absentees(minutes, rows)
+        self.sections = sections_of(rows, self.lines)
+        self.absent = absentees(minutes, rows)
         self.page = Paginator([row for row in rows if not row.kind], PER_PAGE).get_page(page)
         self.utterances = list(self.page)
         self.items = {line.item.pk: line.item for line in self.lines}
@@ -68,7 +70,8 @@ class MinutesEditorForm(SpeakerFieldsForm):
         self.fields["after"].queryset = minutes.utterances.filter(is_removed=False)  # type: ignore[attr-defined]
         for section in self.sections:
             if section.key:
-                label, validators = f"発言の追加：{section.title}", [text_up_to(MAX_TRANSCRIPT)]
+                label = f"発言の追加：{section.title}"
+                validators = [text_up_to(MAX_TRANSCRIPT)]
                 self.fields[f"said-{section.key}"] = text_box(label, required=False, validators=validators)
         for number, row in enumerate(self.utterances, self.page.start_index()):
             self._add_row(number, row)
@@ -217,7 +220,8 @@ class MinutesEditorForm(SpeakerFieldsForm):
         for speech in self._read(f"said-{section.key}", check):
             if speech.item not in (None, section.item):
                 self.strayed.append(f"「{speech.item}」の件名に続く発言も、入力した欄「{section.title}」に入れました。")
-            speech.item, speech.opens = section.item, section.key == OPENING
+            speech.item = section.item
+            speech.opens = section.key == OPENING
 
     def arguments(self) -> dict[str, Any]:
         """The arguments of `save_minutes`."""

@@ -13,7 +13,8 @@ from councils.minutes.offers import explainers_of, heads_of, regulars_of, titles
 from councils.models import AgendaItem, Meeting
 from web.forms import text_box
 
-_MAX_EXPLAINER, _MAX_TITLE = 60, 80
+_MAX_EXPLAINER = 60
+_MAX_TITLE = 80
 
 
 class OfferField(forms.MultipleChoiceField):
@@ -67,7 +68,8 @@ class SpeakerFieldsForm(WardForm):
         self.explainers: dict[int, str] = {}
         self.titles = [*titles_in(given.get(name, "")), *given.get("attending", [])]
         for item in self.explained:
-            typed, ticked = f"explainer-{item.pk}", given.get(f"explaining-{item.pk}", [])
+            typed = f"explainer-{item.pk}"
+            ticked = given.get(f"explaining-{item.pk}", [])
             if typed in given and (ticked or typed in self.changed_data):
                 self.explainers[item.pk] = "、".join(dict.fromkeys([*ticked, *titles_in(given[typed])]))
             if given.get("explainers_attended"):
@@ -82,7 +84,8 @@ class WardSpeakersForm(SpeakerFieldsForm):
 
     def __init__(self, *args: Any, meeting: Meeting, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
-        self.meeting, self.named = meeting, ward_side_of(meeting)
+        self.meeting = meeting
+        self.named = ward_side_of(meeting)
         items = list(meeting.items.filter(is_removed=False))
         self.fields["titles"] = text_box(
             localize_lazy("区側の出席者"),

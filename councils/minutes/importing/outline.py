@@ -212,8 +212,9 @@ class _Outline:
         self.seen.add(role)
 
     def _is_next_subheading(self, at: int) -> bool:
-        """Say whether the line is numbered next within the list of people, as 「（２）オンライン」 after 「（１）対面」."""
-        text, heading = self.lines[at].text, self.headings[at]
+        """Say whether the line is the next sub-heading of a list of people: 「（２）オンライン」."""
+        text = self.lines[at].text
+        heading = self.headings[at]
         marker = agenda.marker_of(text)
         if marker is None or (heading and heading.role != Role.PLACE) or agenda.is_heading_of_item(text):
             return False
@@ -221,7 +222,7 @@ class _Outline:
             return False
         listed = (line for line in self.lines[:at] if line.role in PEOPLE or line.is_chosen)
         above = (agenda.marker_of(line.value) for line in listed)
-        return any(one and marker.follows(one) for one in above)
+        return any(earlier and marker.follows(earlier) for earlier in above)
 
     def _is_ahead(self, at: int, *roles: Role) -> bool:
         return any(self.named.get(role, -1) > at for role in roles)

@@ -14,7 +14,8 @@ from councils.minutes.importing.shapes import ENDS, Doubt, Item, Weight, is_cut,
 from councils.minutes.importing.speakers import PARTICLE, Speakers, Turn
 
 MEMBER_NAMED = "委員の氏名です。そのまま取り込みます。公開の前に確認してください。"
-UNLISTED, UNLISTED_TITLE = "出席者にない発言者です。", "出席者にない職名または氏名です。"
+UNLISTED = "出席者にない発言者です。"
+UNLISTED_TITLE = "出席者にない職名または氏名です。"
 _LABEL_WIDTH = 15
 _MARKED = ("bracket", "tab", "bullet", "colon", "joined")
 _DIRECTION = re.compile(r"[（(＜<〔【《].*[）)＞>〕】》]")  # （異議なし）
@@ -206,7 +207,8 @@ class SpeechReader:
         if turn.standing == "other":
             is_alone = not turn.text and (turn.style == "plain" or self._is_boundary(at + 1) or not self.speaker)
             opens = is_usual and not is_alone and not heading_of(line.value)
-            question, weight = UNLISTED, Weight.RISKY
+            question = UNLISTED
+            weight = Weight.RISKY
         elif turn.standing == "official":
             opens = is_usual or turn.style in _MARKED
             question = "" if turn.label in self.asked else UNLISTED_TITLE

@@ -68,8 +68,8 @@ def _insert(
         return [first]
     rows = list(minutes.utterances.filter(is_removed=False))
     added = [
-        Utterance(minutes=minutes, speaker=one.speaker, text=one.text, item=one.item, remark=one.remark)
-        for one in pasted
+        Utterance(minutes=minutes, speaker=speech.speaker, text=speech.text, item=speech.item, remark=speech.remark)
+        for speech in pasted
     ]
     added[0].token = token
     if after is not None and after in rows:

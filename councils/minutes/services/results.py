@@ -24,7 +24,8 @@ def redraft_lines(minutes: Minutes, actor: Actor) -> None:
             row.save_as(actor, action="move_utterance")
     for row in stored.values():
         # A removed row that keeps its kind was struck out by a person, and would not be drafted again.
-        row.kind, row.is_removed = "", True
+        row.kind = ""
+        row.is_removed = True
         row.save_as(actor, action=_ACTION)
 
 

@@ -88,7 +88,8 @@ def _report(request: SignedInRequest, form: MinutesEditorForm, added: list[Utter
 
 
 def _go_on(request: SignedInRequest, form: MinutesEditorForm, added: list[Utterance], *, has_doubts: bool) -> str:
-    minutes, page = form.minutes, form.page
+    minutes = form.minutes
+    page = form.page
     here = minutes.get_absolute_url() + (f"?page={page.number}" if page.number > 1 else "")
     then, _, key = request.POST.get("then", "").partition("-")
     moved = next((row for row in page.object_list if str(row.pk) == key), None)

@@ -17,7 +17,7 @@ from councils.minutes.services.minutes import begin_minutes, publish_minutes, re
 from councils.minutes.services.minutes_corrections import abandon_minutes_correction, correct_minutes
 from councils.minutes.services.utterances import add_utterance
 from councils.minutes.services.ward_side import name_ward_speakers
-from councils.models import Minutes, Result, Utterance
+from councils.models import Meeting, Minutes, Result, Utterance
 from councils.tasks import MinutesToWrite
 from history.facts import FactsChanged
 from history.writing import SYSTEM
@@ -207,3 +207,10 @@ def test_a_draft_of_an_earlier_release_stays_until_somebody_replaces_its_invente
     assert printed(refresh_minutes(minutes, actor=SYSTEM)) == [
         ("", FIRST), ("", "諮問第１号の結果：不承認"), ("", SECOND), ("会長", "閉会します。"),
     ]  # fmt: skip
+
+
+def test_a_written_meeting_asks_for_no_explainer_and_misses_nobody(client, meeting):
+    meeting = Meeting.objects.get(pk=meeting.pk)
+    meeting.store_as(SYSTEM, action="edit_meeting", replies_due_on=meeting.held_on)
+    page = write(client, begin_minutes(meeting, actor=SYSTEM), **{"said-opening": "（収納課長）書面で回答します。"})
+    assert ("書面で回答します。" in page.text, "説明者" in page.text, "出席者にな" in page.text) == (True, False, False)

@@ -202,7 +202,7 @@ def test_a_written_meeting_goes_from_its_notice_to_its_public_minutes(ward, clie
     minutes = Meeting.objects.get(pk=meeting.pk).minutes
     publish_minutes(settle_minutes(send_minutes(minutes, actor=SYSTEM), actor=SYSTEM), actor=SYSTEM)
     page = client.get(reverse("public_minutes", args=[meeting.token])).text
-    for words in ("書面開催（回答期限　令和4年3月8日）", "（書面による回答）", "書面による回答の結果"):
+    for words in ("書面開催（回答期限　令和4年3月8日）", "（書面による回答）", "採決：書面、賛成２名、反対０名"):
         assert words in page
     client.force_login(person(Role.CLERK))
     assert "1件目に賛成" not in client.get(reverse("meeting_attendance", args=[meeting.pk])).text

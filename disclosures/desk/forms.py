@@ -17,7 +17,7 @@ from common.rows import Column, RowsFormField
 from disclosures.cases import related_rows
 from disclosures.decisions.forms.deciding import ABSENT_FIELDS, ABSENT_SECTION, DecideRequestForm
 from disclosures.decisions.forms.documents import DocumentsForm
-from disclosures.decisions.outcomes import DECIDED_APART, WITHHOLDING, draft_of, outcomes_of, under_revision
+from disclosures.decisions.outcomes import DECIDED_APART, SHOWING, WITHHOLDING, draft_of, outcomes_of, under_revision
 from disclosures.decisions.purposes import named_purposes
 from disclosures.decisions.services.deciding import is_held_by_nobody
 from disclosures.decisions.services.documents import undecided_rows
@@ -39,6 +39,7 @@ ROW_PREFIXES = ("text_", "line_", "blank_", "purpose_", VALUE)
 _NAMED_AFTER_TEXT = ("text_", "line_", VALUE)
 _EXECUTION, _PURPOSE = "text_execution", "text_purpose"
 _UNUSUAL = ("decided_on", "is_as_wished", "documents", "part", "leaves_rest", "organ", "basis", "unheard")
+_WITHOUT_GROUNDS = {OutcomeKind.ABSENT, OutcomeKind.DISMISSED}  # the phrases are those of the grounds to refuse
 _ADOPTED = "adopted"
 _LINE = re.compile(r"(・?(?:[^　。]{1,24}　)?)(.*)", re.S)  # its label, and what it says
 
@@ -69,7 +70,8 @@ class DecisionForm(NumberForm, DecideRequestForm):
     needed = NumberForm.needed | {"parts_verdict"}
     GROUPS = (
         ("parts", "開示しない部分", ("parts_verdict",)),
-        ("reason", "理由", ("phrase", "reason")),
+        ("phrase", "", ("phrase",)),
+        ("reason", "", ("reason",)),
         ("titles", "開示しない文書", ("names_titles",)),
         ("absent", *ABSENT_SECTION),
     )
@@ -83,6 +85,9 @@ class DecisionForm(NumberForm, DecideRequestForm):
         kind = cast(forms.ChoiceField, self.fields["kind"])
         kind.choices = [one for one in outcomes_of(case).items() if one[0] not in DECIDED_APART]
         kind.widget.barred -= {OutcomeKind.PARTIAL}  # type: ignore[attr-defined]  # its parts are typed on this page
+        self.reveal("kind", "phrase", outcomes_of(case).keys() - SHOWING - _WITHOUT_GROUNDS)
+        self.optional_notes["reason"] = "開示しないときは必須"
+        self.fields["reason"].help_text = "この請求の具体的な事実を入力します。通知書に記載されます。"
         unasked = ("transferred_to", "conferred_on", *(() if asks_day else ("decided_on",)))
         self.fields = {name: one for name, one in self.fields.items() if name not in unasked}
         unusual = (f"{'決定した日、' * asks_day}希望への対応、一部のみの決定など", _UNUSUAL)

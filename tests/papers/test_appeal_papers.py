@@ -238,7 +238,7 @@ VARIANTS = [
             left_out={"the ruling has overturned it": "reason"},
             steers={"it words the wish": "is_as_wished"},
         ),
-        document=DOCUMENT,
+        document=DOCUMENT.but(shown="purpose"),
         withheld=WITHHELD.but(left_out={"the ruling has overturned it": "reason"}),
         appeal=APPEAL.but(shown="new_reason ruled_on", left_out=NO_FILING_DAY),
         new_part=WITHHELD,

@@ -46,7 +46,7 @@ def events_between(first: date, last: date) -> list[ActivityEvent]:
 
 
 class ActivityReport(Matter):
-    """Its row is the body. The item stores which events it lists, so one that is entered late is reported next."""
+    """A report belongs to a body. Its item stores the events that it lists, so a late entry is reported next."""
 
     code = "activities"
     page = "activity_list"

@@ -29,7 +29,8 @@ def remaining_records(meeting: Meeting, papers: Sequence[MeetingPaper], today: d
     placed = {record for paper in papers for record in _brought_by(paper, today)}
     found = Remaining()
     for part, line in lines:
-        proposal, route = line.item.proposal, _route(line.item)
+        proposal = line.item.proposal
+        route = _route(line.item)
         records = [
             record
             for record in (proposal.records() if proposal else ())

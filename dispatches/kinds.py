@@ -154,6 +154,10 @@ class PaperKind:
         """Date a draft, with the days counted from its date; unsaved. Raise where it cannot bear `day`."""
         raise NotImplementedError
 
+    def dated_page(self, row: Any, options: Options) -> str:
+        """Return the page of a draft after `set_day`, with whatever else its issue takes from that date."""
+        return self.page(row, options)
+
     def require_ready(self, row: Any, options: Options, on: date, actor: Actor) -> None:
         """Raise what would keep `actor` from issuing it, the approval apart."""
         raise NotImplementedError

@@ -35,4 +35,4 @@ def dated_preview(standing: Standing, today: date) -> DatedPreview:
         return DatedPreview(obstacle=str(refusal))
     except ValidationError as refusal:
         return DatedPreview(obstacle="".join(refusal.messages))
-    return DatedPreview(page=kind.page(dated, standing.options))
+    return DatedPreview(page=kind.dated_page(dated, standing.options))

@@ -53,6 +53,8 @@ class IssueReportForm(CaseForm):
         if mismatches:
             self.fields["remark"].required = True
             self.fields["remark"].error_messages["required"] = str(DoesNotAddUp(mismatches))
+        else:
+            self.SECTIONS = (("注記を付ける", ("remark",)),)
 
 
 class MatterForm(CaseForm):

@@ -76,6 +76,7 @@ class IssueAuditPaperView(IssueMixin, PaperFormView):
     service = services.issue_audit_paper
     heading = "監査の資料の発出"
     submit_label = "発出"
+    success_message = "監査の資料を発出しました。"
 
     def page_context(self, form: IssuePaperForm) -> dict[str, str]:
         return {"fragment": self.standing.kind.page(self.object, {})}

@@ -26,6 +26,7 @@ from dispatches.register import with_same_number
 from dispatches.services.approvals import Standing, lapse_if_changed, submit_paper
 from dispatches.services.issues import NO_PARTICULARS
 from dispatches.steps import AS_OFFERED, SUBMIT
+from dispatches.templatetags.dispatches import as_draft
 from dispatches.views.return_urls import return_url
 from printing import glyphs
 from web import page_versions
@@ -256,7 +257,7 @@ class IssueMixin(ServiceFormView):
             query["next"] = url
         context = {"obstacle": preview.obstacle, "left_url": f"{path}?{urlencode(query)}"}
         if preview.page:
-            context["fragment"] = preview.page
+            context["fragment"] = as_draft(preview.page)
         return context
 
 

@@ -1,6 +1,7 @@
 """An incident's papers as outgoing papers: what `dispatches` asks, and what their sending means for the case."""
 
 from collections.abc import Collection, Iterator, Mapping, Sequence
+from copy import copy
 from datetime import date
 from typing import Any
 
@@ -24,9 +25,10 @@ from incidents.publication.services.publishing import is_published, publish_anno
 from incidents.publication.wording import FOR_OUTSIDE, is_bare, public_words
 from incidents.statements import form_items, services, typed_texts
 from incidents.statements.cautions import cautions_of
-from incidents.statements.changes import changes_of, dated, day_at_issue, head_facts
-from incidents.statements.checks import finished_page, known_day
+from incidents.statements.changes import DATE_SECTION, changes_of, dated, day_at_issue, head_facts
+from incidents.statements.checks import behind_the_facts, finished_page, known_day
 from incidents.statements.joint_releases import incidents_of
+from incidents.statements.merging import refreshed
 from incidents.statements.recipients import notice_recipients
 from incidents.statements.telling_lines import SEQUEL_READERS
 from organization.municipality import organ_name
@@ -94,6 +96,15 @@ class Statements(PaperKind):
 
     def set_day(self, row: Statement, day: date) -> None:
         services.set_day(row, day)
+
+    def dated_page(self, row: Statement, options: Options) -> str:
+        """A press release repeats its date in a section."""
+        behind = {section.key: section for section in behind_the_facts(row)}
+        sections = [copy(section) for section in row.sections.all()]
+        for section in sections:
+            if section.key == DATE_SECTION and DATE_SECTION in behind:
+                section.text = refreshed(section, vars(behind[DATE_SECTION])["now"])
+        return finished_page(row, sections)
 
     def require_ready(self, row: Any, options: Options, on: date, actor: Actor) -> None:
         services.require_ready(row, on, actor)

@@ -6,10 +6,12 @@ import pytest
 from django.urls import reverse
 from lxml import html
 
+from common.wareki import format_date
 from dispatches.models import Approval
-from incidents.models import Statement
+from incidents.models import Statement, StatementKind
 from tests.dispatches import desk as approval
 from tests.incidents.test_desk import TODAY, _people, leak, opened, press, send
+from tests.incidents.test_statements import complete, drafted
 from tests.upgrade.finishing import values_of
 from tests.wards import shared
 
@@ -28,7 +30,10 @@ def test_a_prompt_report_that_left_before_it_was_drafted_is_entered_with_its_tru
     page = html.fromstring(office.get(url).text)
     (button,) = page.xpath("//main//button[.='送付済みとして登録']")
     served = values_of(page.get_element_by_id("page-form"), button) | {"means": "form"}
-    for day, words in ((TODAY + timedelta(days=1), "までの日に"), (TODAY - timedelta(days=9), "より前には送付できません")):
+    for day, words in (
+        (TODAY + timedelta(days=1), "までの日に"),
+        (TODAY - timedelta(days=9), "より前には送付できません"),
+    ):
         assert words in office.post(url, served | {"sent_on": day}).text
     assert office.post(url, served | {"sent_on": EARLIER}).status_code == 303
 
@@ -52,3 +57,11 @@ def test_a_day_before_the_approval_is_refused_and_a_released_post_is_still_moved
     url = reverse("issue_statement", args=[incident.pk, report.pk])
     assert office.post(url, typed | {"lock": report.lock}).status_code == 303
     assert Statement.objects.get().issued_on == TODAY
+
+
+@pytest.mark.parametrize(("kind", "law"), [(StatementKind.PROMPT, "act"), (StatementKind.PRESS_RELEASE, "")])
+def test_an_older_draft_is_previewed_with_the_date_that_it_will_get(people, kind, law):
+    paper = complete(drafted(leak(), kind, law, EARLIER))
+    shown = people[0].get(reverse("issue_statement", args=[paper.incident_id, paper.pk])).context["fragment"]
+    assert format_date(TODAY) in shown
+    assert format_date(EARLIER) not in shown

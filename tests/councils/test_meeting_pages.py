@@ -5,6 +5,7 @@ from datetime import timedelta
 import pytest
 from django.urls import reverse
 from django.utils import timezone
+from lxml import html
 
 from common.wareki import format_date
 from councils.agenda.services.agenda import add_block, add_item
@@ -137,7 +138,8 @@ def test_the_notice_is_previewed_whole_and_numbered_on(secretary):
         "問合せ先",
     ):
         assert words in shown.context["fragment"]
-    assert ("発出して印刷" in shown.text, "仮" in shown.context["fragment"]) == (True, False)
+    assert html.fromstring(shown.text).xpath("//form[@id='page-form']//button[contains(., '発出')]")
+    assert "仮" not in shown.context["fragment"]
     assert secretary.post(url, {"text": "（記入してください）"}).status_code == 422
     assert not Convocation.objects.exists()
     secretary.post(url, {"issuer": "審議会会長"})

@@ -1,4 +1,4 @@
-"""The secretariat takes a meeting from its registration to the published minutes, by primary buttons alone."""
+"""The secretariat takes a meeting from its registration to the published minutes, on its one page."""
 
 import re
 
@@ -12,7 +12,7 @@ from history.writing import SYSTEM
 from records.sheets.kinds import LINKAGE, OUTSOURCING
 from tests.dispatches.desk import choose
 from tests.e2e.approving import ADDED, WITH_APPROVAL, approve
-from tests.e2e.leading import Walk
+from tests.e2e.leading import Walk, follow
 from tests.printing.papers import pages_of
 from tests.records.factories import accepted_under_the_act, draft
 
@@ -42,7 +42,8 @@ def test_from_the_registration_to_the_published_minutes(ward, is_asked):
     page.get_by_label("場所").fill("本庁舎5階 庁議室")
     walk.next("登録")
 
-    walk.next("すべて追加")
+    for title in (LINK, WINDOW):  # the ward has other matters waiting
+        follow(page.get_by_role("listitem").filter(has_text=title).get_by_role("button"))
     ward.picture(page, "council-agenda")
     if is_asked:
         walk.next("開催通知の決裁依頼")
@@ -75,7 +76,7 @@ def test_from_the_registration_to_the_published_minutes(ward, is_asked):
     walk.next("確定して公開の決裁依頼" if is_asked else "確定")
     heads += approve(ward, walk) if is_asked else 0
     walk.next("公開")
-    assert walk.loads + heads <= 17 + 2 * ADDED * is_asked <= 30
+    assert walk.loads + heads <= 18 + 2 * ADDED * is_asked <= 30
     assert warnings == []
 
     ward.settle()

@@ -158,9 +158,9 @@ def result_undone(w):
 
 COUNCILS = [
     Case("councils.ProposalsToAccept", proposals.submitted, "office"),
-    Case("councils.Candidates", councils.meeting, "secretary", press=["次第に追加"]),
-    Case("councils.Candidates", to_be_reported, "secretary", press=["次第に追加"]),
-    Case("councils.Candidates", councils.term, "secretary", press=["次第に追加"], presses=4),
+    Case("councils.Candidates", councils.meeting, "secretary", presses=1),
+    Case("councils.Candidates", to_be_reported, "secretary", presses=1),
+    Case("councils.Candidates", councils.term, "secretary"),
     Case("councils.MeetingsAhead", councils.all_present, "secretary", typed={"result": Result.CONTINUED}, presses=4),
     Case("councils.MinutesToWrite", councils.minutes_drafted, "secretary"),
     Case("councils.MinutesToReview", councils.sent, "office"),

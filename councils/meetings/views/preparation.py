@@ -67,7 +67,9 @@ def preparation_page(
     changes = agenda_changes(meeting, page.parts)
     waiting_lines = waiting_matters(meeting, request.user, page.today) if "put_on_agenda" in page.may else []
     waiting = _waiting(meeting, waiting_lines, request.GET.get("chosen", ""))
-    steps = [notice.step, *(cell.step for cell in letters.values() if cell.step), packet.step, opening]
+    steps = [notice.step, *(cell.step for cell in letters.values() if cell.step), packet.step]
+    if packet.shows != "making":  # that card comes back by itself, with the next primary button
+        steps.append(opening)
     # Each of these has a primary button of its own.
     is_interrupted = bool(stale or changes or waiting["chosen"] or not page.lines)
     uploads = present_uploads(with_uploads(papers))

@@ -10,6 +10,7 @@ from hashlib import sha256
 from typing import Any
 
 from disclosures.letters import blanks, values
+from disclosures.letters.added_figures import ADDED
 from disclosures.letters.drafting import Words
 from history.facts import Fact, changes
 from printing.letterhead import SEALS
@@ -58,6 +59,8 @@ def carry_over(old: Words, new: Words, paper_day: date) -> None:
             fresh = _with_items(part[key], typed, drafted.get(_ITEMS, [])) if name == _EXECUTION else part[key]
             part[key] = updated if is_kept else _with_blanks(fresh, typed)
     values.carry_over(old, new, paper_day)
+    if ADDED in old:
+        new[ADDED] = old[ADDED]
 
 
 def replace_lines(words: Words, before: Words, after: Words) -> None:

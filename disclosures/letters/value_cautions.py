@@ -3,6 +3,7 @@
 from collections.abc import Iterator
 
 from disclosures.letters import values
+from disclosures.letters.added_figures import unstored_figures
 from disclosures.letters.named_blanks import EDITABLE
 from disclosures.models import Letter, Method
 
@@ -12,6 +13,8 @@ def value_cautions(letter: Letter, words: values.Words) -> Iterator[str]:
     known = [f"{EDITABLE[name].label}は{text}" for name in edited if (text := values.spelled_in(words, name))]
     if known:
         yield f"本文が直接編集されています。{'、'.join(known)}として扱います。異なるときは、その欄で変更してください。"
+    if figures := "」「".join(unstored_figures(words, letter.paper_day)):
+        yield f"本文に書き加えた「{figures}」は、費用や期限の計算に使われません。使うときは、その欄で変更してください。"
     awaited = ["rebut_by", *edited]
     if letter.case.wished_method == Method.SENDING:
         awaited.append("postage")

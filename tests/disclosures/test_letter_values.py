@@ -136,13 +136,17 @@ def test_a_value_that_is_changed_in_the_text_is_shown_or_asked_for(office):
         ("送付に要する費用　110円", "郵送料は110円です", 110, "は110として扱います"),
         ("110円", "切手140円分", None, "が未登録"),
         ("110円", "実費", None, "が未登録"),
-        ("・場所", "・駐車場は1回300円です。\n・場所", 110, ""),
+        ("・場所", "・駐車場はありません。\n・場所", 110, ""),
+        ("・場所", "・郵送料は１，１８０円です。\n・場所", 110, "書き加えた「1,180円」"),
+        ("・場所", "・7月20日までにお越しください。\n・場所", 110, "書き加えた「令和6年7月20日」"),
+        ("・場所", "・7月31日までに切手110円分をお送りください。\n・場所", 110, ""),
     ]:
         with rolled_back():
             changed = edited(letter, execution=text(letter, "execution").replace(old, new))
             assert told_by(changed).postage == postage, new
             assert said in cautions(changed) if said else not cautions(changed), new
-            assert told_by(redraft_letter(changed, actor=SYSTEM)).postage == postage, new
+            again_drafted = redraft_letter(changed, actor=SYSTEM)
+            assert (told_by(again_drafted).postage, said in cautions(again_drafted)) == (postage, True), new
     send(office, letter, text_execution=text(letter, "execution").replace("110円", "切手140円分"), value_postage="140")
     assert send(office, letter, value_postage="百").status_code == 422
     send(office, letter, value_postage="1180", value_last_day="8/30")

@@ -10,7 +10,7 @@ from disclosures.appeals import papers
 from disclosures.cases import related_rows
 from disclosures.cases.services.rows import locked, require_day
 from disclosures.deadlines.notices import is_of_earlier_term
-from disclosures.letters import carrying, drafting, offer, sendings, sources, values, waiting
+from disclosures.letters import added_figures, carrying, drafting, offer, sendings, sources, values, waiting
 from disclosures.letters.drafting import Words, counted_from
 from disclosures.letters.facts import last_day_to_apply_on
 from disclosures.letters.named_blanks import NAMED
@@ -180,6 +180,7 @@ def apply_edits(
     if paper_day < row.case.received_on:
         require_day(row.case, "書類の日付", paper_day, paper_day)
     words = words_of(row)
+    figures = added_figures.figures_in(words, paper_day)
     words |= {name: head[name] for name in (*HEAD, "seal") if name in head}
     if "title" in head and carrying.has_own_title(words):
         words["title"] = head["title"]
@@ -187,6 +188,7 @@ def apply_edits(
         section["text"] = texts.get(section["key"], section["text"])
     if rewritten := values.follow_text(words, paper_day):
         words[values.EDITED] = sorted(rewritten.union(words.get(values.EDITED, [])))
+    added_figures.note_added(words, figures, paper_day)
     if paper_day != row.paper_day:
         move_day(row, words, paper_day)
     for name, value in (entered or {}).items():

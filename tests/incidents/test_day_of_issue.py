@@ -8,7 +8,10 @@ from lxml import html
 
 from common.wareki import format_date
 from dispatches.models import Approval
+from dispatches.previews import dated_preview
+from dispatches.services.approvals import Standing
 from incidents.models import Statement, StatementKind
+from incidents.statements.paper_kind import STATEMENTS
 from tests.dispatches import desk as approval
 from tests.incidents.test_desk import TODAY, _people, leak, opened, press, send
 from tests.incidents.test_statements import complete, drafted
@@ -62,6 +65,6 @@ def test_a_day_before_the_approval_is_refused_and_a_released_post_is_still_moved
 @pytest.mark.parametrize(("kind", "law"), [(StatementKind.PROMPT, "act"), (StatementKind.PRESS_RELEASE, "")])
 def test_an_older_draft_is_previewed_with_the_date_that_it_will_get(people, kind, law):
     paper = complete(drafted(leak(), kind, law, EARLIER))
-    shown = people[0].get(reverse("issue_statement", args=[paper.incident_id, paper.pk])).context["fragment"]
+    shown = dated_preview(Standing.of(STATEMENTS, paper), TODAY).page
     assert format_date(TODAY) in shown
     assert format_date(EARLIER) not in shown

@@ -138,12 +138,16 @@ PAPER = Fields(
 MINUTES = Fields(
     shown="title when place members ward_side observers",
     left_out={SECRETARIAT: "settled_on published_on return_reason imported_from"},
-    steers={"the headings were drafted from it": "meeting", "only published minutes are public": "status"},
+    steers={
+        "the headings were drafted from it": "meeting",
+        "only published minutes are public": "status",
+        "it says whether the record's lines are drafted": "follows_record",
+    },
 )
 UTTERANCE = Fields(
     shown="speaker text",
     left_out={"its label says that it is not printed": "remark"},
-    steers={"what was said on a closed item is not public": "item"},
+    steers={"what was said on a closed item is not public": "item", "a heading or a result is set apart": "kind"},
 )
 CORRECTION = Fields(
     shown="corrected_on note",

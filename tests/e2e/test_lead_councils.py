@@ -86,7 +86,8 @@ def test_from_the_registration_to_the_published_minutes(ward, is_asked):
     assert {row.came for row in meeting.attendances.all()} == {True}
     assert {record.reported_on for one in proposals for record in one.records()} == {meeting.held_on}
     packet = pages_of(content_of(meeting.distributions.get().file))
-    assert ("次第 1／1" in packet[0], sum("記録票 1／" in text for text in packet)) == (True, 2)
+    for stamp in ("次第 1／1", "資料１ 1／", "資料２ 1／"):
+        assert sum(stamp in text for text in packet) == 1, stamp
     page.goto("/public/council/")
     page.get_by_role("link", name=meeting.minutes.title).click()
     expect(page.get_by_text("本日の審議会はこれで終了いたします。")).to_be_visible()

@@ -244,8 +244,11 @@ def changes(appeal: Appeal) -> tuple[list[str], list[str]]:
     showed, shows = kind_before(appeal) in SHOWING, appeal.new_kind in SHOWING
     documents = documents_of(appeal)
     titles = {one.pk: one.opened("title") for one in documents}
-    partly = {one.document for one in parts_after(appeal)}
-    named = {one: titles[one.pk] + ("（開示しない部分を除く。）" if one in partly else "") for one in documents}
+    partly = {part.document for part in parts_after(appeal)}
+    named = {
+        document: titles[document.pk] + ("（開示しない部分を除く。）" if document in partly else "")
+        for document in documents
+    }
     if showed == shows:
         if not shows:
             return [], []

@@ -105,7 +105,7 @@ def results_after(appeal: Appeal) -> list[OutcomeKind]:
 
 
 def results_allowed(appeal: Appeal) -> list[OutcomeKind]:
-    """What may be decided after the ruling. Data that was never examined may still be refused."""
+    """What may be decided after the ruling. Data that was never examined may still be refused, or not be found."""
     if appeal.outcome is None or not overturns(appeal):
         return []
     if appeal.is_by_third_party:  # one that was revoked for its procedure may come out as before
@@ -117,7 +117,7 @@ def results_allowed(appeal: Appeal) -> list[OutcomeKind]:
     if appeal.case.kind != RequestKind.DISCLOSURE:
         return [OutcomeKind.ACCEPTED, OutcomeKind.DECLINED] if is_unexamined else [OutcomeKind.ACCEPTED]
     shown = [OutcomeKind.FULL, OutcomeKind.PARTIAL] if appeal.ruling == Ruling.UPHELD else [OutcomeKind.PARTIAL]
-    return [*shown, OutcomeKind.REFUSED] if is_unexamined else shown
+    return [*shown, OutcomeKind.REFUSED, OutcomeKind.ABSENT] if is_unexamined else shown
 
 
 def corrects() -> Q:

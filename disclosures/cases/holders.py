@@ -109,14 +109,14 @@ class Holders:
 
     def documents(self, outcome: Outcome) -> list[Document]:
         """The documents of a decision, without those that were found after a ruling had quashed it."""
-        return [one for one in self._documents if outcome.covers(one) and not one.found_after_id]
+        return [document for document in self._documents if outcome.covers(document) and not document.found_after_id]
 
     def documents_held(self, outcome: Outcome, organ: Organ, *, is_overturned: bool = False) -> list[Document]:
         """Those of them that `organ` holds and may name: none while it refuses to say whether there are any."""
         if outcome.kind == OutcomeKind.EXISTENCE_REFUSED and not is_overturned:
             return []
         documents = filter(outcome.covers, self._documents) if is_overturned else self.documents(outcome)
-        return [one for one in documents if organ in self.of_document(one, outcome.organ)]
+        return [document for document in documents if organ in self.of_document(document, outcome.organ)]
 
     def bodies(self) -> set[Body]:
         """What the Act takes the holders for; empty for a request under the former ordinance."""

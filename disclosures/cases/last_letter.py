@@ -44,6 +44,8 @@ def closing_fields(letter: Letter, on: date) -> dict[str, forms.Field]:
     """Return the retention period's field if only the sending of this letter keeps the request from being closed."""
     if letter.kind == LetterKind.DECISION and letter.outcome and not letter.appeal_id:
         is_last = is_last_notice(letter.outcome)
+    elif letter.kind == LetterKind.DECISION and letter.appeal:
+        is_last = letter.appeal.new_kind not in ("", *SHOWING, *ACCEPTING) and _lacks_only(letter.case, "granted")
     else:
         is_last = letter.kind == LetterKind.RULING and _is_last_service(letter)
     if not is_last or has_open_letters(letter.case, besides=letter):

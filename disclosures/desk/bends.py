@@ -38,7 +38,7 @@ def _is_undecided(now: Progress) -> bool:
 
 def _answers(now: Progress) -> list[Referral]:
     if appeal := searches.redeciding(now.case):
-        return [one for one in searches.referrals_after(appeal) if one.answered_on]
+        return [referral for referral in searches.referrals_after(appeal) if referral.answered_on]
     decided = {one.referral_id for one in now.rows("documents") if one.outcome_id}
     return [one for one in now.rows("referrals") if one.answered_on and one.pk not in decided]
 

@@ -237,7 +237,8 @@ class PreparedCopyMixin(forms.Form):
 
     def offer_copies(self, outcome: Outcome, user: Any) -> None:
         """Add the field `prepared` where there is any. An approved copy is chosen; a flattened one may be another's."""
-        self.drafts = [one for one in handover.drafts_of(outcome) if needs_redaction(one.document) or one.is_begun]
+        drafts = handover.drafts_of(outcome)
+        self.drafts = [draft for draft in drafts if needs_redaction(draft.document) or draft.is_begun]
         self.offers = {one.copy.digest: one for one in reversed(list(handover.offers(self.drafts, user)))}
         if not self.offers and not self.data.get("prepared"):
             return

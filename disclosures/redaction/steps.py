@@ -24,7 +24,7 @@ def copies(progress: Progress) -> Iterator[Step]:
     attached = {one.document_id for one in progress.rows("originals")}
     named = {document: f"文書{number}" for number, document in enumerate(documents, 1)}
     drafts = [Draft(one) for one in documents if one.pk in attached]
-    drafts = [one for one in drafts if not one.basis.obstacle and _is_wanted(one)]
+    drafts = [draft for draft in drafts if not draft.basis.obstacle and _is_wanted(draft)]
     bare = [one for one in documents if one.pk not in attached and one.outcome_id in (None, *awaited)]
     bare = [row for row in bare if needs_redaction(row) and (row.pages or not row.discs)]
     links = [Link(f"{named[one.document]}（{one.state[1]}）", one.url) for one in drafts]

@@ -182,7 +182,7 @@ def ticket(w):
 WALKS = [
     (at.opened, "find_requests"),
     (CORRECTING, "receive_request", ticket),
-    (CORRECTING, "repeat_request case", ticket),
+    (CORRECTING, "repeat_request case", lambda w: ticket(w) | {"visit": "other"}),
     (CORRECTING, "edit_request row", {"transferred_on": TODAY}),
     (at.opened, "correct_request_day case", {"received_on": YESTERDAY.isoformat()}),
     (at.opened, "strike_out_request case"),

@@ -4,6 +4,7 @@ from datetime import date, timedelta
 from types import SimpleNamespace
 
 import pytest
+from django.core.exceptions import ValidationError
 from django.urls import reverse
 
 from disclosures.appeals import searches
@@ -87,8 +88,8 @@ def referred(w, **given):
     return case, asked(case, w.department)[0]
 
 
-def said_not_held(referral):
-    answer_referral(referral, is_held=False, found=[], opinion="", lock=referral.lock, on=ON, actor=SYSTEM)
+def said_not_held(referral, on=ON):
+    answer_referral(referral, is_held=False, found=[], opinion="", lock=referral.lock, on=on, actor=SYSTEM)
 
 
 def test_the_later_steps_of_a_full_disclosure_only_name_themselves(w):
@@ -239,6 +240,28 @@ def test_a_document_that_is_found_after_a_quashed_absence_is_decided_and_handed_
     assert press(w, page, "実施を登録", retention_years="5", **counter).status == 200
     assert (again(case).status, figures(case)) == ("closed", [0, 1, 6, 60])
     assert [cell.count for cell in breakdowns(case.fiscal_year)[0].total.cells[:-4]] == counted
+
+
+def test_a_new_search_that_finds_nothing_ends_in_a_new_absence(w):
+    case, appeal = quashed(w)
+    with rolled_back():
+        documented(case, Found("相談メモ", 6))
+        with pytest.raises(ValidationError, match="不存在にはできません"):
+            hearing.redecide_appeal(appeal, kind=OutcomeKind.ABSENT, reason="ないため。", decided_on=TODAY, **BY)
+    (referral,) = asked(again(case), w.department, on=TODAY, due_on=TODAY)
+    said_not_held(referral, TODAY)
+    assert press(w, desk(w, case), "決定の内容を保存", kind="absent", reason="書庫にもなかったため。").status == 200
+    letter = edited(drafted(again(case), paper_day=TODAY, appeal=appeal))
+    assert text(letter, "reason") == "書庫にもなかったため。"
+    press(w, desk(w, case), "発出して印刷")
+    press(w, desk(w, case), "送付を登録", way="letter", retention_years="5")
+    assert again(case).closed_on == TODAY
+
+
+def test_a_withdrawal_closes_the_request(w):
+    case = received()
+    press(w, press(w, desk(w, case), "請求者が請求を取り下げた"), "取下げを登録", retention_years="1")
+    assert again(case).closed_on == TODAY
 
 
 def test_a_further_document_asks_for_the_drafted_decision_again(w):

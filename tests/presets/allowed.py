@@ -53,7 +53,7 @@ EVENT_BUTTONS = {
     ("stay_disclosure", "執行停止を登録"): "AppealEvent.happened_on",
     ("tell_third_party", "通知した日を登録"): "ThirdParty.told_on",
     ("withdraw_appeal", "取下げを登録"): "Appeal.ruled_on",
-    ("withdraw_request", "取下げを登録"): "Outcome.decided_on",
+    ("withdraw_request", "取下げを登録"): "Outcome.decided_on DisclosureRequest.closed_on",
 }
 
 # What the user does inside the application, such as drafting or closing: {route: the days that it fills}.

@@ -69,6 +69,8 @@ def _check_parts(appeal: Appeal, kind: OutcomeKind, parts: list[Part]) -> None:
         raise ValidationError({"kind": "部分開示には、開示しない部分とその理由の入力が必要です。"})
     if parts and kind not in (OutcomeKind.PARTIAL, OutcomeKind.REFUSED):
         raise ValidationError({"kind": "この決定には、開示しない部分はありません。その行を空欄にしてください。"})
+    if kind == OutcomeKind.ABSENT and documents_of(appeal):
+        raise ValidationError({"kind": "対象文書があるため、不存在にはできません。他の決定を選択してください。"})
     is_same_kind = appeal.outcome is not None and appeal.outcome.kind == kind
     if as_ruled(appeal).ruling == Ruling.PARTLY_UPHELD and is_same_kind and parts == parts_before(appeal):
         raise ValidationError("開示しない部分が、元の決定と同じです。裁決に従って、行を修正してください。")

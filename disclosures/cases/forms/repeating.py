@@ -10,7 +10,8 @@ from disclosures.models import DisclosureRequest
 from disclosures.requesters.services.people import Proof, person_of
 from web.conditional import AskingRadios
 
-_SAME, _OTHER = "same", "other"
+_SAME = "same"
+_OTHER = "other"
 _PROVEN = ("name", "address", "principal_name", "principal_address")
 
 

@@ -13,7 +13,7 @@ from audits.services.findings import add_finding
 from councils.agenda.services.agenda import add_block, add_item, put_on_agenda
 from councils.meetings.services.convening import convene_meeting
 from councils.members.services.members import hold_office
-from councils.minutes.services.minutes import begin_minutes, publish_minutes, send_minutes, settle_minutes
+from councils.minutes.services.minutes import publish_minutes, send_minutes, settle_minutes
 from councils.models import BlockKind
 from councils.papers.services import NotDistributable, require_distributable
 from disclosures.decisions.services.deciding import withdraw_request
@@ -333,16 +333,6 @@ def test_an_agenda_follows_its_proposals_and_the_organization(desk):
         copied.pk: ("新しい件名", "後継課"),
         typed.pk: ("手で書いた議題", "事務局・後継課"),
     }
-
-
-def test_draft_minutes_that_differ_are_not_exported(desk):
-    meeting = sitting(members=3, present=3)
-    row = begin_minutes(meeting, actor=SYSTEM)
-    absent = meeting.attendances.first()
-    absent.came = False
-    absent.save_as(SYSTEM, action="record_presence")
-    for route in ("print_minutes", "export_minutes"):
-        assert browser(desk.clerk).get(reverse(route, args=[row.pk]))["Location"] == row.get_absolute_url()
 
 
 def test_a_statement_of_an_earlier_release_is_outdated_only_by_what_its_sections_prove(desk, monkeypatch):

@@ -41,7 +41,7 @@ from tests.e2e.page import Page
 from tests.files.gate.uploads import distributed_without_gate, outside
 from tests.incidents.factories import answered, known, reported, spread
 from tests.incidents.test_plain_incident import plain
-from tests.records.factories import accepted, withdrawn
+from tests.records.factories import accepted, carry_on, withdrawn
 
 
 def council():
@@ -92,6 +92,8 @@ def council():
         Page("remove_agenda_item", "shingikai", [first.pk]),
         Page("correct_consultation_number", "shingikai", [first.pk]),
         Page("number_consultation", "shingikai", [second.pk]),
+        *[Page(name, "shingikai", [first.pk]) for name in ("consult_on_point", "withdraw_point", "choose_ground")],
+        Page("add_to_paper", "shingikai", [carry_on(accepted(), "scheduled").pk]),
         Page("strike_out_consultation", "shingikai", [first.consultation_id]),
         Page("strike_out_appointment", "shingikai", [seat.pk]),
         Page("strike_out_term", "shingikai", [meeting.term_id]),

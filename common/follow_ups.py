@@ -5,7 +5,7 @@ A choice reveals what follows it by the stylesheet alone (static/css/forms.css):
 stored one is beyond a stylesheet, so a `FollowUpField` is revealed by a script, or else by saving.
 """
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any, TypeVar
 
@@ -34,9 +34,22 @@ class AskingSelect(AskingWidget, forms.Select):
 
 
 class AskingRadios(AskingWidget, forms.RadioSelect):
-    """Radio buttons whose choices reveal follow-ups. Those in `barred` cannot be chosen."""
+    """Radio buttons whose choices reveal follow-ups. Those in `barred` cannot be chosen, and `rare` are folded."""
 
     barred: frozenset[str] = frozenset()
+    rare: frozenset[str] = frozenset()
+
+    def get_context(self, name: str, value: object, attrs: dict[str, Any] | None) -> dict[str, Any]:
+        context = super().get_context(name, value, attrs)
+        options = [option for _, group, _ in context["widget"]["optgroups"] for option in group]
+        context["usual"] = [option for option in options if str(option["value"]) not in self.rare]
+        context["rare"] = [option for option in options if str(option["value"]) in self.rare]
+        context["has_rare_choice"] = any(option["selected"] for option in context["rare"])
+        return context
+
+    def fold(self, values: Iterable[str]) -> None:
+        self.rare = frozenset(values)
+        self.template_name = "ui/_choices_with_rare.html"
 
     def create_option(self, name: str, value: object, *args: Any, **kwargs: Any) -> dict[str, Any]:
         option = super().create_option(name, value, *args, **kwargs)

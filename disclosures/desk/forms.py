@@ -12,7 +12,6 @@ from django import forms
 from django.forms.boundfield import BoundField
 from django.http import QueryDict
 
-from common.explicit_answers import question, was_asked
 from common.rows import Column, RowsFormField
 from disclosures.cases import related_rows
 from disclosures.decisions.forms.deciding import ABSENT_FIELDS, ABSENT_SECTION, DecideRequestForm
@@ -40,7 +39,6 @@ _NAMED_AFTER_TEXT = ("text_", "line_", VALUE)
 _EXECUTION, _PURPOSE = "text_execution", "text_purpose"
 _UNUSUAL = ("decided_on", "is_as_wished", "documents", "part", "leaves_rest", "organ", "basis", "unheard")
 _WITHOUT_GROUNDS = {OutcomeKind.ABSENT, OutcomeKind.DISMISSED}  # the phrases are those of the grounds to refuse
-_ADOPTED = "adopted"
 _LINE = re.compile(r"(・?(?:[^　。]{1,24}　)?)(.*)", re.S)  # its label, and what it says
 
 
@@ -64,12 +62,7 @@ class NumberForm(ConditionalForm):
 class DecisionForm(NumberForm, DecideRequestForm):
     """The decision, asked beside the departments' answers with nothing chosen; all that is unusual is folded away."""
 
-    parts_verdict = question(
-        "開示しない部分、条文および理由", [(_ADOPTED, "上記の意見を採用する"), ("amended", "修正する")], required=False
-    )
-    needed = NumberForm.needed | {"parts_verdict"}
     GROUPS = (
-        ("parts", "開示しない部分", ("parts_verdict",)),
         ("phrase", "", ("phrase",)),
         ("reason", "", ("reason",)),
         ("titles", "開示しない文書", ("names_titles",)),
@@ -92,9 +85,7 @@ class DecisionForm(NumberForm, DecideRequestForm):
         self.fields = {name: one for name, one in self.fields.items() if name not in unasked}
         unusual = (f"{'決定した日、' * asks_day}希望への対応、一部のみの決定など", _UNUSUAL)
         self.SECTIONS = (unusual,)  # type: ignore[assignment]
-        is_proposed = any(self._document_of(part).referral_id for part in self.parts)
-        if not is_proposed or (draft and draft.kind in WITHHOLDING) or under_revision(case):
-            del self.fields["parts_verdict"]
+        self.lists_parts = not (draft and draft.kind in WITHHOLDING) and not under_revision(case)
         # Every letter offers the other methods, so only a day or electronic data is for the clerk to grant.
         self.opens_all = case.wished_on is not None or case.wished_method == Method.ONLINE
         if "is_as_wished" in self.fields and not self.opens_all:
@@ -123,22 +114,13 @@ class DecisionForm(NumberForm, DecideRequestForm):
             if referral.answered_on:
                 held = "保有あり" if referral.is_held else "保有なし"
                 lines.append((referral.department.name, f"{held}　{referral.opened('opinion')}"))
-        if "parts_verdict" not in self.fields:
+        if not self.lists_parts:
             return lines
         for part in self.parts:
             title = self._document_of(part).opened("title")
             article = part.ground.article if part.ground else ""
-            lines.append(("不開示の意見", f"{title}の「{part.opened('part')}」　{article}\n{part.opened('reason')}"))
+            lines.append(("開示しない部分", f"{title}：{part.opened('part')}　{article}\n{part.opened('reason')}"))
         return lines
-
-    def require_parts_verdict(self, *, is_amended: bool) -> None:
-        """Add an error unless the office has adopted or amended the parts. A preview does not wait for that."""
-        is_asked = "parts_verdict" in self.fields and was_asked(self, "parts_verdict")
-        if not is_asked or is_amended or self["kind"].data not in WITHHOLDING:
-            return
-        if self["parts_verdict"].data != _ADOPTED:
-            message = "意見を採用するか、「対象文書と開示しない部分の編集」で修正してください。"
-            self.add_error("parts_verdict", message)
 
 
 def _values_of(draft: Outcome) -> dict[str, object]:

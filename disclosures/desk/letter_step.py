@@ -111,8 +111,6 @@ class LetterStep(FormStep):
 
     def validate(self, form: BaseForm) -> bool:
         is_complete = self.letter is not None and self._rows(self.letter, self.sent).is_valid()
-        if isinstance(form, DecisionForm):
-            form.require_parts_verdict(is_amended=bool(self.found and self.found.is_bound))
         return form.is_valid() and is_complete
 
     @transaction.atomic
@@ -182,6 +180,7 @@ class LetterStep(FormStep):
         warnings += omissions.warnings_of(LETTERS, letter, {})
         if self.decides and (draft := letter.outcome):
             warnings += decision_cautions.warnings_of(letter.case, draft.kind, draft.decided_on)
+        entries = rows.rows([*gaps, *left], has_all=letter.kind != LetterKind.DECISION)
         return {
             "fragment": LETTERS.page(letter, {}),
             "appeal": letter.appeal and appellants_case(letter.appeal),
@@ -189,7 +188,9 @@ class LetterStep(FormStep):
             "rows_form": rows,
             "is_assumed": self.previewed is not self.form,
             "twin": with_same_number(LETTERS, letter, {}),
-            "rows": rows.rows([*gaps, *left], has_all=letter.kind != LetterKind.DECISION),
+            "rows": entries,
+            # The preview shows a notice's days, place and costs, so they are listed only where one needs attention.
+            "folds_rows": letter.kind == LetterKind.DECISION and not any(row.is_open for row in entries[1:]),
             "gaps": [one for one in left if one.code != BLANK],
             "warnings": warnings,
             "doubts_seen": self._doubts(letter),

@@ -70,6 +70,8 @@ class Referral(CountedSaves, AboutRequest, TrackedModel, HasPage):
     return_reason = SealedField("差戻しの理由", blank=True, longest=MAX_REASON)
     # JSON of what the department has typed and attached so far (disclosures.decisions.answer_drafts).
     draft = SealedField("一時保存した回答", blank=True, default="", longest=1_000_000)
+    # JSON of the documents as they were answered (disclosures.decisions.answered_documents).
+    answered_documents = SealedField("回答した文書", blank=True, default="", longest=10_000_000)
     remedied_on = models.DateField("訂正または利用停止を実施した日", null=True, blank=True)
     is_removed = models.BooleanField("取消し", default=False)
     lock = models.PositiveIntegerField("保存回数", default=0)

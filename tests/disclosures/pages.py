@@ -30,8 +30,6 @@ def usual_answers(response):
     """Return the answers of an officer who follows the departments' opinion, and has posted the letter."""
     _, served = desk_form(response)
     answers = {}
-    if "parts_verdict-asked" in served:
-        answers["parts_verdict"] = "adopted"
     if served.get("issuing") == "print":  # as a released POST, which issues and sends at once
         answers |= {"sending": "now", "means": "letter"}
     if "found-seen" in served and (kind := response.context["form"].suggested_kind):

@@ -6,17 +6,18 @@ from django.urls import reverse
 from django.utils import timezone
 from lxml import html
 
-from disclosures.decisions.services.documents import Found
+from disclosures.decisions.services.documents import Found, Held
 from disclosures.decisions.services.referring import return_referral
-from disclosures.models import Document, Original, Referral
+from disclosures.models import Document, Original, Phrase, Referral
 from disclosures.redaction import storage
 from files import issued
 from files.models import StoredFile
 from history.writing import SYSTEM
 from organization.models import Role
-from tests.disclosures.factories import ground, received
+from tests.disclosures.factories import ground, received, reference
 from tests.disclosures.redaction.records import record
-from tests.disclosures.steps import REASON, TITLE, answered, asked, name_withheld
+from tests.disclosures.standing import again
+from tests.disclosures.steps import REASON, TITLE, answered, asked, documented, name_withheld
 from tests.incidents.pages import signed_in
 from tests.registry.factories import registered_activity
 from tests.wards import shared
@@ -172,3 +173,24 @@ def test_after_a_return_the_answer_can_be_sent_again_as_it_was(referral):
     assert AnswerPage(referral).post({"is_held": "yes"}) == 303
     row = Document.objects.standing().get()
     assert (row.opened("purpose"), row.withholdings.standing().get().opened("reason")) == (PURPOSE, REASON)
+
+
+def test_a_phrase_is_shown_and_needs_the_departments_facts(referral):
+    phrase = reference(
+        Phrase, ground=ground(), title="氏名", text="識別できるため。\n識別できる事情　（記入してください）"
+    )
+    page = AnswerPage(referral)
+    assert "「識別できるため。」" in page.response.text
+    withheld = document(1, has_withheld="yes") | part(1, 1, part="氏名", ground=f"{phrase.ground_id}-{phrase.pk}")
+    assert page.post(page.plain | withheld) == 422
+    assert "具体的な事実" in page.errors()["id_document-1-part-1-reason_error"]
+    assert page.post(part(1, 1, reason="隣人の氏名です。")) == 303
+
+
+def test_the_answer_stays_what_the_department_said_when_the_office_rewrites_it(referral):
+    answered(referral, Found(TITLE, 3, [name_withheld()]))
+    clerk = signed_in(Role.CLERK, referral.department)
+    assert "現在の対象文書" not in clerk.get(referral.get_absolute_url()).text
+    documented(again(referral.case), Found(TITLE, 3, [Held("氏名", "書き直した理由", ground())]))
+    answer, present = clerk.get(referral.get_absolute_url()).text.split("現在の対象文書")
+    assert (REASON in answer, "書き直した理由" in answer, "書き直した理由" in present) == (True, False, True)

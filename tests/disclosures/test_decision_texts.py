@@ -191,16 +191,7 @@ def test_neither_the_result_nor_the_departments_parts_are_decided_until_the_offi
     assert all(words in opinions for words in ("保有あり", held.part, held.reason, held.ground.article))
     action, served = desk_form(page)
     served |= SUBMIT | BLANKS
-    for typed in (
-        {},
-        {"parts_verdict": "adopted"},
-        {"kind": "partial"},
-        {"kind": "partial", "parts_verdict": "amended"},
-    ):
-        refused = desk.clerk.post(action, served | typed)
-        assert (refused.status_code, case.outcomes.count()) == (422, 0)
-        assert desk_form(refused)[1].get("kind") == typed.get("kind")
-    del served["parts_verdict-asked"]
+    assert (desk.clerk.post(action, served).status_code, case.outcomes.count()) == (422, 0)
     assert desk.clerk.post(action, served | {"kind": "partial"}).status_code == 303
 
 

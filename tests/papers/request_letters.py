@@ -46,7 +46,8 @@ ADDRESSEE = Fields(
 UNNAMED = ADDRESSEE.but(left_out={SECRET: " ".join(ADDRESSEE.names())})
 REFERRAL = Fields(
     left_out={
-        INTERNAL: "department question asked_on due_on answered_on is_held opinion return_reason draft remedied_on"
+        INTERNAL: "department question asked_on due_on answered_on is_held opinion return_reason draft remedied_on "
+        "answered_documents"
     }
 )
 OUTCOME = Fields(

@@ -267,7 +267,9 @@ LETTERS = [
             UNDATED_CASE.but(shown="information", says={"remedied_on": "6月26日"}),
             UNNAMED.but(shown="principal_name"),
             referral=Fields(
-                left_out={INTERNAL: "department question asked_on due_on opinion return_reason draft"},
+                left_out={
+                    INTERNAL: "department question asked_on due_on opinion return_reason draft answered_documents"
+                },
                 steers={"they say whose day of the correction counts": "answered_on is_held remedied_on"},
             ),
             outcome=UNTOLD_OUTCOME.but(shown="reason"),

@@ -55,6 +55,7 @@ class RequestForm(ConditionalForm):
     )
     is_resident = forms.ChoiceField(
         label="住所による区分",
+        help_text="年度の統計に使用します。",
         choices=[("", _CHOOSE), ("yes", localize_lazy("区民")), ("no", localize_lazy("区民以外"))],
     )
     subject = text_box("請求する個人情報の内容", 2, validators=[long_text], help_text="請求書のとおりに入力します。")
@@ -98,9 +99,7 @@ class RequestForm(ConditionalForm):
             Column("seen_on", "確認した日", is_date=True, rare_case="別の日に確認"),
             Column("made_on", "書類の作成日", is_date=True, is_follow_up=True),
         ]
-        self.fields["proofs"] = RowsFormField(
-            label="確認した書類", columns=columns, help_text="書類の写しは保存しません。"
-        )
+        self.fields["proofs"] = RowsFormField(label="確認した書類", columns=columns)
 
     ASKED_LATER: tuple[str, ...] = ("is_late_checked",)
 

@@ -11,7 +11,6 @@ from django.core.files.uploadedfile import UploadedFile
 from django.forms.boundfield import BoundField
 from django.http import QueryDict
 from django.utils import timezone
-from django.utils.text import Truncator
 
 from common.explicit_answers import ask
 from common.follow_ups import AskingRadios, AskingSelect, keep_in_view_once_typed
@@ -30,6 +29,7 @@ from disclosures.redaction.storage import MOST_BYTES
 from files.blackout.originals import page_sizes
 from files.errors import FileRefused, TooLarge
 from files.services import plain_name
+from printing.prose.filling import TO_FILL
 from web.forms import CaseForm, text_box
 
 MARKER = "is_held-asked"  # a program that was written for the two grids does not send it
@@ -39,7 +39,6 @@ _DOCUMENT_FIELD = re.compile(r"document-([1-9][0-9]{0,2})-(?:part-([1-9][0-9]{0,
 _CHOOSE = ("", "選択してください")
 _TYPED_PURPOSE = "other"
 _UNKNOWN_PURPOSE = "unknown"
-_PURPOSE_LABEL_LENGTH = 60
 # A document is meant once one of these is filled in. A choice alone cannot be taken back, so it means nothing.
 _ENTRIES = ("title", "pages", "colour_pages", "discs", "purpose_text", "originals", "kept")
 
@@ -107,6 +106,7 @@ class AnswerForm(CaseForm):
         self.is_draft = DRAFT_BUTTON in self.data
         self.is_disclosure = referral.case.kind == RequestKind.DISCLOSURE
         self.grounds = GroundChoices(referral.case)
+        self.phrase_hints = self.grounds.hints()
         self.kept_files = answer_draft_of(referral).files
         self.purposes = {purpose.key: purpose for purpose in _purposes_of(referral)}
         self.needed = frozenset({"is_held", "absent_reason"})
@@ -178,6 +178,7 @@ class AnswerForm(CaseForm):
         choice = forms.ChoiceField(
             label="利用目的", choices=_purpose_choices(self.purposes.values()), widget=AskingSelect
         )
+        choice.help_text = "選択したファイルや業務の利用目的を、通知書に記載します。"
         cast(AskingSelect, choice.widget).asks = {_TYPED_PURPOSE: "1"}
         self._add(prefix + "purpose", choice)
         self._add(prefix + "purpose_text", forms.CharField(label="一覧にない利用目的"))
@@ -188,6 +189,8 @@ class AnswerForm(CaseForm):
             choices = [_CHOOSE, *self.grounds.labels.items()]
             ground = forms.ChoiceField(label="条文・文例", choices=choices, required=not self.grounds.has_assembly)
             self._add(prefix + "ground", ground, "議会の文書では不要")
+            ground.widget = AskingSelect(choices=choices)
+            ground.widget.asks = {hint.key: str(hint.number) for hint in self.phrase_hints}
         reason = forms.CharField(label="理由", help_text="この請求の具体的な事実を入力します。")
         self._add(prefix + "reason", reason)
 
@@ -318,10 +321,13 @@ class AnswerForm(CaseForm):
             return None
         given = self.cleaned_data
         try:
-            return self.grounds.held(part, given.get(prefix + "ground", ""), given[prefix + "reason"])
+            held = self.grounds.held(part, given.get(prefix + "ground", ""), given[prefix + "reason"])
         except ValidationError as fault:
             self.add_error(prefix + "reason", fault)
             return None
+        if TO_FILL in held.reason:  # only the department knows these facts
+            self.add_error(prefix + "reason", "文例に続けて記載する、この請求の具体的な事実を入力してください。")
+        return held
 
     def _cleaned_lists(self, column: str) -> list[Any]:
         names = [_prefix(number) + column for number in self.part_numbers]
@@ -384,8 +390,7 @@ def _purposes_of(referral: Referral) -> list[RegisteredPurpose]:
 def _purpose_choices(purposes: Iterable[RegisteredPurpose]) -> list[tuple[str, Any]]:
     by_register: dict[str, list[tuple[str, str]]] = {}
     for purpose in purposes:
-        label = Truncator(f"{purpose.name}：{purpose.text}").chars(_PURPOSE_LABEL_LENGTH)
-        by_register.setdefault(purpose.register, []).append((purpose.key, label))
+        by_register.setdefault(purpose.register, []).append((purpose.key, purpose.name))
     unknown = localize("分からない（情報公開課が入力する）")
     return [_CHOOSE, *by_register.items(), (_TYPED_PURPOSE, "一覧にない（入力する）"), (_UNKNOWN_PURPOSE, unknown)]
 

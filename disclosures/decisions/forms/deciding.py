@@ -1,5 +1,6 @@
 """決定と取下げの入力らん."""
 
+from collections.abc import Iterable
 from dataclasses import fields, replace
 from datetime import date
 from typing import Any
@@ -134,10 +135,10 @@ class DecideRequestForm(ScopeForm, ConditionalForm):
             barred.add(OutcomeKind.PARTIAL)
         self.partial_needs = PARTIAL_NEEDS_PARTS if OutcomeKind.PARTIAL in words and not self.parts else ""
         self.fields["kind"].widget.barred = frozenset(barred)
+        self._fold_rare_kinds(words)
         self.reveal("kind", "wishes", SHOWING)
         self.reveal("kind", "reason", words.keys() - SHOWING)
         self.reveal("kind", "titles", [OutcomeKind.REFUSED])
-        self.reveal("kind", "parts", WITHHOLDING)
         self.reveal("kind", "absent", WITHHOLDING)
         self.reveal("kind", "transfer", [OutcomeKind.TRANSFERRED])
         needing = "、".join(label for kind, label in words.items() if kind in REASONED)
@@ -171,6 +172,14 @@ class DecideRequestForm(ScopeForm, ConditionalForm):
         if case.kind != RequestKind.DISCLOSURE:
             for name in (*ABSENT_FIELDS, "names_titles"):
                 del self.fields[name]
+
+    def _fold_rare_kinds(self, kinds: Iterable[OutcomeKind]) -> None:
+        if self.case.kind != RequestKind.DISCLOSURE:
+            return
+        usual = SHOWING | {OutcomeKind.REFUSED}
+        if not self.documents:
+            usual |= {OutcomeKind.ABSENT}
+        self.fields["kind"].widget.fold(set(kinds) - usual)
 
     def _shows_absent_part(self) -> bool:
         """The part that is not held is in view once it is typed, or when only some departments hold anything."""

@@ -62,7 +62,9 @@ class DocumentsForm(CaseForm):
         return [*columns, Column("reason", "理由", needed=not labels)]
 
     def _help(self) -> str:
-        words = "「文書の行」には、上の対象文書の行番号を入力します（文書が1件のときは省略可）。"
+        words = ""
+        if len(related_rows.standing(self.case, "documents")) > 1:
+            words += "「文書の行」には、上の対象文書の行番号を入力します。"
         if self.choices.has_assembly:
             words += "議会の文書は、条文を選択せず、理由のみを入力します。"
         if self.choices.phrases:

@@ -1,13 +1,28 @@
 """The choice of 条文・文例 for a withheld part, which the department's answer and the office's forms share."""
 
+from dataclasses import dataclass
+
 from django.core.exceptions import ValidationError
 
+from common.follow_ups import MOST_FOLLOW_UPS
 from common.regime import Body
 from disclosures.cases.forms.parts import phrases_of
 from disclosures.cases.holders import Holders
 from disclosures.decisions.services.documents import Held, grounds_of
 from disclosures.letters.reasons import phrase_for, worded
 from disclosures.models import DisclosureRequest
+from printing.prose.filling import TO_FILL
+
+
+@dataclass(frozen=True)
+class PhraseHint:
+    """A phrase's `sentence`, and the `facts` that it asks to be followed by. Its choice reveals it by `number`."""
+
+    key: str
+    number: int
+    title: str
+    sentence: str
+    facts: str
 
 
 class GroundChoices:
@@ -29,6 +44,20 @@ class GroundChoices:
                 if phrase.ground_id == ground.pk:
                     labels[code] = f"　文例：{phrase.title}"
         return labels
+
+    def hints(self) -> list[PhraseHint]:
+        """Return a hint for each phrase. Those beyond the stylesheet's numbers are revealed together."""
+        hints = []
+        for number, (key, phrase) in enumerate(self.phrases.items(), start=1):
+            *lines, last = worded(phrase_for(self.case, phrase.text), "")
+            if lines:
+                sentence = "".join(lines)
+                facts = last.replace(TO_FILL, "").strip()
+            else:
+                sentence = last.replace(TO_FILL, "［「理由」の入力］")
+                facts = ""
+            hints.append(PhraseHint(key, min(number, MOST_FOLLOW_UPS), phrase.title, sentence, facts))
+        return hints
 
     def held(self, part: str, chosen: str, reason: str) -> Held:
         """A phrase brings its ground, and its words unless they were typed too. Raises ValidationError."""

@@ -12,6 +12,7 @@ from common.wareki import format_date
 from disclosures.appeals import searches
 from disclosures.cases.services.entries import enter, take_back, write
 from disclosures.cases.services.rows import RowTakenBack, locked, require
+from disclosures.decisions.answered_documents import copy_of_documents
 from disclosures.decisions.earlier_answers import earlier_answers
 from disclosures.decisions.outcomes import under_revision
 from disclosures.decisions.services.documents import Found, write_documents
@@ -138,7 +139,8 @@ def answer_referral(
         )
         raise ValidationError({"documents": message})
     values = {"is_held": is_held, "answered_on": on}
-    write(referral, actor, "answer_referral", values, {"opinion": opinion, "return_reason": ""})
+    texts = {"opinion": opinion, "return_reason": "", "answered_documents": copy_of_documents(referral)}
+    write(referral, actor, "answer_referral", values, texts)
     for user in (one for one in holders([Role.OFFICE], on) if one != actor):
         tell(user, f"{_named(case)}の照会に、{referral.department.name}が回答しました。", case.get_absolute_url())
     return referral
@@ -174,7 +176,7 @@ def remove_referral(referral: Referral, *, reason: str, on: date, actor: Actor) 
     referral = locked_referral(referral, actor, "remove_referral")
     if not (referral.answered_on or referral.return_reason) and (answers := earlier_answers(referral)):
         _spare(referral, f"{_named(referral.case)}の再度の照会は取り消されました。", on, actor)
-        names = ("asked_on", "due_on", "question", "answered_on", "is_held", "opinion")
+        names = ("asked_on", "due_on", "question", "answered_on", "is_held", "opinion", "answered_documents")
         values = {name: getattr(answers[-1], name) for name in names}
         return referral.store_as(actor, action="remove_referral", reason=reason, **values)
     _refuse_decided(referral)

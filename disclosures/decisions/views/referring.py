@@ -2,6 +2,7 @@
 
 from collections.abc import Iterator
 from contextlib import contextmanager
+from dataclasses import replace
 from typing import Any
 
 from django.db.models import F
@@ -17,17 +18,19 @@ from disclosures.cases.forms.parts import RemovalForm
 from disclosures.cases.views.answering import AsksByDayView, RequestFormView, find_open
 from disclosures.cases.views.number_columns import number_options
 from disclosures.cases.wording import present_subject
+from disclosures.decisions.answered_documents import answered_documents
 from disclosures.decisions.earlier_answers import earlier_answers
 from disclosures.decisions.forms.answer import DRAFT_BUTTON, MARKER, AnswerForm
 from disclosures.decisions.forms.documents import AnswerReferralForm
 from disclosures.decisions.forms.referring import ReferRequestForm, ReturnReferralForm
 from disclosures.decisions.services import answering
 from disclosures.decisions.services import referring as services
+from disclosures.execution.prices import quantity_of
 from disclosures.execution.remedies import remedy_of
-from disclosures.models import Referral
+from disclosures.models import Document, Referral
 from disclosures.requesters.forms import LookForm
 from disclosures.requesters.views.guarding import ConfidentialMixin, confidential
-from disclosures.requesters.views.reading import documents_shown, opened
+from disclosures.requesters.views.reading import ShownDocument, ShownPart, documents_shown, opened
 from history.errors import DomainError
 from organization import rules
 from organization.paper_approvals import works_alone
@@ -202,13 +205,30 @@ def _earlier_titles(referral: Referral) -> list[str]:
     return [opened(document, "title", reads=True) for document in documents]
 
 
+def _as_answered(referral: Referral, present: dict[int, ShownDocument]) -> list[ShownDocument]:
+    """Return the department's own words, with the links of the rows that still exist."""
+    documents = []
+    for number, answer in enumerate(answered_documents(referral) or [], start=1):
+        counts = Document(colour_pages=answer.colour_pages, discs=answer.discs)
+        quantity = quantity_of(counts, answer.pages)
+        row = present.get(answer.pk) or ShownDocument(number, answer.title, quantity, None, [])
+        parts = [ShownPart(part.part, part.reason, part.article) for part in answer.withheld]
+        documents.append(
+            replace(row, number=number, title=answer.title, quantity=quantity, purpose=answer.purpose, withheld=parts)
+        )
+    return documents
+
+
 def _context(request: HttpRequest, referral: Referral) -> dict:
     """What both sides read of a referral; an auditor reads the days alone."""
     reads = rules.may(request.user, "answer_referral") or rules.may(request.user, "return_referral")
     texts = {name: opened(referral, name, reads=reads) for name in ("question", "opinion", "return_reason")}
     case = referral.case
     identifies = services.may_identify(referral) and rules.may_on(request.user, "identify_person", referral)
-    shown = documents_shown(case, referral.documents.standing(), reads=reads, user=request.user)
+    rows = list(referral.documents.standing())
+    shown = documents_shown(case, rows, reads=reads, user=request.user)
+    present = {row.pk: document.before_ruling or document for row, document in zip(rows, shown, strict=True)}
+    answered = _as_answered(referral, present) if reads else []
     return {
         "look_form": LookForm(auto_id="id_look_%s", initial={"purpose": "対象文書の検索"}) if identifies else None,
         "referral": referral,
@@ -218,7 +238,8 @@ def _context(request: HttpRequest, referral: Referral) -> dict:
         "appeals": related_rows.standing(case, "appeals"),
         "texts": texts,
         "earlier_answers": [(answer, opened(answer, "opinion", reads=reads)) for answer in earlier_answers(referral)],
-        "documents": [document.before_ruling or document for document in shown],
+        "answered_documents": answered,
+        "documents": [] if answered == list(present.values()) else list(present.values()),
         "ruled_documents": [document for document in shown if document.before_ruling],
         "may_see_course": rules.may(request.user, "view_request_outcome"),
     }

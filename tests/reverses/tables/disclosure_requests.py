@@ -292,7 +292,10 @@ PAIRS = [
         answer,
         lambda w: referring.return_referral(w.referral, reason=REASON, due_on=DUE, on=DAY, actor=w.office),
         stays=returned("Referral.return_reason: '' -> *", "task referrals of *.state: * -> '差戻し'")
-        | dict.fromkeys(["Document gained *", "Withholding gained *"], "the answer stays in the form, to be corrected"),
+        | dict.fromkeys(
+            ["Document gained *", "Withholding gained *", "Referral.answered_documents: *"],
+            "the answer stays in the form, to be corrected",
+        ),
     ),
     Pair(
         "report_authority_loss",

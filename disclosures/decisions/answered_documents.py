@@ -1,0 +1,59 @@
+"""The documents as a department answered them. The office goes on to edit the same rows, so the answer keeps a copy."""
+
+import json
+from dataclasses import asdict, dataclass
+
+from disclosures.models import Referral, Withholding
+
+
+@dataclass(frozen=True)
+class AnsweredPart:
+    part: str
+    reason: str
+    article: str
+
+
+@dataclass(frozen=True)
+class AnsweredDocument:
+    pk: int
+    title: str
+    pages: int | None
+    colour_pages: int | None
+    discs: int | None
+    purpose: str
+    withheld: list[AnsweredPart]
+
+
+def copy_of_documents(referral: Referral) -> str:
+    """Return the referral's present documents as the text of its column `answered_documents`."""
+    documents = list(referral.documents.standing())
+    parts: dict[int, list[AnsweredPart]] = {}
+    for row in Withholding.objects.standing().filter(document__in=documents).select_related("ground"):
+        row.case = referral.case
+        article = row.ground.article if row.ground else ""
+        parts.setdefault(row.document_id, []).append(AnsweredPart(row.opened("part"), row.opened("reason"), article))
+    copies = []
+    for document in documents:
+        document.case = referral.case
+        copy = AnsweredDocument(
+            pk=document.pk,
+            title=document.opened("title"),
+            pages=document.pages,
+            colour_pages=document.colour_pages,
+            discs=document.discs,
+            purpose=document.opened("purpose"),
+            withheld=parts.get(document.pk, []),
+        )
+        copies.append(asdict(copy))
+    return json.dumps(copies)
+
+
+def answered_documents(referral: Referral) -> list[AnsweredDocument] | None:
+    """Return None where that is unknown: there is no answer now, it is of an earlier release, or it was erased."""
+    if not (referral.answered_on and referral.answered_documents) or referral.case.erased_on:
+        return None
+    documents = []
+    for stored in json.loads(referral.opened("answered_documents")):
+        parts = [AnsweredPart(**part) for part in stored.pop("withheld")]
+        documents.append(AnsweredDocument(**stored, withheld=parts))
+    return documents

@@ -21,7 +21,7 @@ from disclosures.decisions.outcomes import SHOWING
 from disclosures.decisions.purposes import named_purposes
 from disclosures.decisions.services.documents import parts_of
 from disclosures.kinds import ACT_BEGINS
-from disclosures.letters import revisions, values, waiting
+from disclosures.letters import guidance, revisions, values, waiting
 from disclosures.letters.days import ANNOUNCING
 from disclosures.letters.decision_texts import hides_titles
 from disclosures.letters.defaults import earlier_purpose
@@ -135,7 +135,8 @@ def draft(letter: Letter, person: Mapping[str, str], layout: Layout | None = Non
     if _is_partly_accepted(letter):
         facts |= {"act": f"一部{facts['act']}", "partly": TO_FILL}
     facts["rebut_by"] = facts["rebut_by"] or papers.usual_reply_day(letter, letter.paper_day)
-    words = _compose(layout, shared, facts | values.marks_for(facts), has_appeal=owes_advice(letter))
+    marks = values.marks_for(facts) | guidance.total_mark(facts)
+    words = _compose(layout, shared, facts | marks, has_appeal=owes_advice(letter))
     papers.copy_served(letter, words["sections"])
     if letter.follows_ruling:
         words["lead"] = f"{facts['ruled_on']}にした裁決に基づき、{words['lead']}"
@@ -155,6 +156,7 @@ def draft(letter: Letter, person: Mapping[str, str], layout: Layout | None = Non
     if letter.paper_day >= ACT_BEGINS:
         label = "" if "仮" in words["form_label"] else words["form_label"]
         words |= {"receipt": facts["receipt"], "form_label": label}
+    guidance.set_aside(words, facts)
     values.store_marked(words, facts, _owed_values(letter), letter.paper_day)
     return words
 

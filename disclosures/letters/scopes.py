@@ -5,6 +5,7 @@ A line with an empty placeholder is left out. That suits a line of its own, but 
 
 from collections.abc import Collection, Iterable
 
+from disclosures.letters import guidance
 from disclosures.letters.drafting import FAMILY, SHARED, SHARED_TEXTS
 from disclosures.letters.layout_blanks import unnamed_fault
 from disclosures.letters.named_blanks import OFFER
@@ -34,10 +35,11 @@ _APPEAL_MAYBE = (
 _RECITALS = "appeal_course submissions later_decisions consultation_name report_name decided_again upheld_decision"
 _TRANSFER = ("decided_on", "part rest reason documents transferred_to conferred_on")
 _OFFER = " ".join(OFFER)
+_GUIDANCE = " ".join(guidance.PLACES)
 # By layout, what it fills besides those of the request: always, and where the case has it.
 _SCOPES = {
-    "decision-full": (_OFFER, f"{_SHOWING} remarks {_ABSENT}"),
-    "decision-partial": (_OFFER, f"{_SHOWING} withheld remarks {_ABSENT}"),
+    "decision-full": (_OFFER, f"{_SHOWING} {_GUIDANCE} remarks {_ABSENT}"),
+    "decision-partial": (_OFFER, f"{_SHOWING} {_GUIDANCE} withheld remarks {_ABSENT}"),
     "decision-refused": ("", f"{_DECISION} documents withheld {_ABSENT}"),
     "decision-absent": ("decided_on", _DECISION),
     "decision-existence_refused": ("decided_on", _DECISION),
@@ -94,7 +96,10 @@ def fault_of(layout: Layout, path: Path, text: str, essentials: Collection[str])
         if name not in known:
             names = sure if is_single or path == _LEAD else known
             return f"「{{{name}}}」は、この通知書では値が入らないため使えません。{_way_out(names)}"
-        if name in OFFER and path[-2:] != ("execution", "text") and path[-1] != "execution":
+        is_guidance = path[-2:] == (guidance.GUIDANCE, "text")
+        if name == guidance.TOTAL and not is_guidance:
+            return f"「{{{name}}}」は、「この後の手続」の文でのみ使えます。その欄に移してください。"
+        if name in OFFER and not (is_guidance or path[-2:] == ("execution", "text") or path[-1] == "execution"):
             return f"「{{{name}}}」は、「開示の実施」の文でのみ使えます。その欄に移してください。"
         if is_single and name not in sure:
             why = "複数行の文が入る" if name in SHARED_TEXTS else "値がない場合がある"

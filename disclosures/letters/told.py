@@ -12,6 +12,7 @@ from typing import Any
 
 from disclosures.letters import values
 from disclosures.letters.days import ANNOUNCING, days_in
+from disclosures.letters.guidance import printed_total
 from disclosures.letters.offer import offered_days
 from disclosures.models import Letter, Outcome
 from printing.prose.filling import letters
@@ -27,6 +28,8 @@ class Told:
     postage: int | None = None
     execute_on: date | None = None
     rebut_by: date | None = None
+    total: int | None = None  # the sum that it asks for before the copies are posted
+    is_stored: bool = False
 
 
 def told_by(letter: Letter | None) -> Told:
@@ -44,6 +47,8 @@ def told_in(words: Mapping[str, Any], paper_day: date) -> Told:
         postage=None if postage is None else int(postage),
         execute_on=values.day_in(words, "execute_on"),
         rebut_by=values.day_in(words, "rebut_by"),
+        total=printed_total(words),
+        is_stored=True,
     )
 
 

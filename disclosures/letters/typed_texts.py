@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator
 
-from disclosures.letters import drafting
+from disclosures.letters import drafting, guidance
 from disclosures.letters.carrying import FACTS
 from disclosures.letters.drafting import Words
 from disclosures.letters.facts import facts_of
@@ -19,7 +19,7 @@ from printing.prose.filling import letters
 _STANDARD = {
     "kind", "act", "data", "article", "request_article", "extension_article", "mass_article", "apply_article",
     "hearing_article", "ward", "hall", "issuer", "signature", "ward_address", "ward_telephone", "office", "apply_by",
-    "execute_on", "attachments",
+    "execute_on", "attachments", *guidance.PLACES,
 }  # fmt: skip
 _ENTERED = [name for name in PLACES if name not in _STANDARD]
 

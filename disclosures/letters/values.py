@@ -23,8 +23,8 @@ LINES = "value_lines"
 EDITED = "edited_values"  # the names whose line was rewritten by hand after they were entered
 _DRAFTED = "drafted_value_lines"  # LINES as the layout gave them: a blank that was typed over can be filled again
 _LEAD = "lead"
-_MARK = "\ufdd0"  # a noncharacter, which stands around a name while a draft is composed
-_MARKED = re.compile(f"{_MARK}({'|'.join(NAMED)}){_MARK}")
+MARK = "\ufdd0"  # a noncharacter, which stands around a name while a draft is composed
+_MARKED = re.compile(f"{MARK}({'|'.join(NAMED)}){MARK}")
 _FIGURE = re.compile(r"\d")
 Words = dict[str, Any]
 
@@ -90,7 +90,7 @@ def blank_names(words: Mapping[str, Any], text: str) -> list[str] | None:
 
 def marks_for(facts: Mapping[str, str]) -> dict[str, str]:
     """Return what stands for the values while a layout is filled. An empty fact still takes its line out."""
-    return {name: f"{_MARK}{name}{_MARK}" for name in NAMED if name in OFFER or facts[name]}
+    return {name: f"{MARK}{name}{MARK}" for name in NAMED if name in OFFER or facts[name]}
 
 
 def store_marked(words: Words, facts: Mapping[str, str], owed: Iterable[str], paper_day: date) -> None:

@@ -15,7 +15,7 @@ from disclosures.letters.days import days_in as days_in
 from disclosures.models import Letter
 
 EXECUTION = "execution"
-_UNMET_WISH = re.compile(r"ご希望（.*?）のとおり(?=には実施できません|の実施の可否)")
+_UNMET_WISH = re.compile(r"ご希望(?:（.*?）|の「.*?」)のとおり(?=には実施できません|の実施の可否)")
 
 
 def first_day(letter: Letter) -> date | None:

@@ -182,7 +182,7 @@ def test_row_24_a_disclosure_says_days_and_postage_and_asks_for_no_needless_appl
         "送付に要する費用",
     ):
         assert item in execution
-    assert ("ご希望（写しの交付（窓口）、令和6年7月1日）" in execution) == bool(wish)
+    assert ("ご希望の「写しの交付（窓口）、令和6年7月1日」" in execution) == bool(wish)
     asks = ["申し出てください" in application, "申出は不要" not in application, bool(enclosure_of(letter))]
     assert asks == [not is_as_wished] * 3
     assert ("変更するときは、この通知があった日から30日以内" in application) == bool(is_as_wished)

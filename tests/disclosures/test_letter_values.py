@@ -26,6 +26,7 @@ from tests.disclosures.factories import received, reference
 from tests.disclosures.letters import drafted, edited, issued, text, ward
 from tests.disclosures.standing import again
 from tests.disclosures.steps import ON, TITLE, decided, documented, heard, notified
+from tests.disclosures.test_law_requests import page as paper_of
 from tests.disclosures.test_letter_checks import BLANKS, typed, url
 from tests.dispatches import desk
 from tests.incidents.pages import boxes, signed_in
@@ -67,9 +68,9 @@ def without_names(text):
     return text
 
 
-def notice(office):
-    """The filled notice of twelve sheets that go by post."""
-    case = documented(received(values={"wished_method": "sending"}), Found(TITLE, 12))
+def notice(office, method="sending"):
+    """The filled notice of twelve sheets."""
+    case = documented(received(values={"wished_method": method}), Found(TITLE, 12))
     decided(case).store_as(SYSTEM, action="load_demo", is_as_wished=True)
     letter = drafted(again(case))
     page = f"{url('edit_letter', letter)}?then=issue"
@@ -152,6 +153,21 @@ def test_a_value_that_is_changed_in_the_text_is_shown_or_asked_for(office):
     send(office, letter, value_postage="1180", value_last_day="8/30")
     assert all(words in text(letter, "execution") for words in ("切手1,180円分", "令和6年8月30日まで"))
     assert (told_by(letter).postage, told_by(letter).offered_days[1], cautions(letter)) == (1180, date(2024, 8, 30), "")
+
+
+def test_a_notice_begins_with_the_way_that_was_granted(office):
+    letter = notice(office)
+    send(office, letter, value_postage="140")
+    said = "費用260円（写しの作成120円、送付140円）を納付してください。納付を確認した後に、写しを送付します。"
+    assert said in paper_of(letter).partition("実施できる方法")[0]
+    assert told_by(letter).total == 260
+    unknown = edited(letter, execution=text(letter, "execution").replace("140円", "実費"))
+    assert (told_by(unknown).total, "260円" in paper_of(unknown)) == (None, False)
+    letter = notice(office, "both")
+    beginning = paper_of(letter).partition("実施できる方法")[0]
+    said = ("閲覧と写しの交付は、令和6年7月1日から令和6年7月31日までの開庁日", "写しの費用は、120円です。")
+    assert [words in beginning for words in (*said, "納付", "送付")] == [True, True, False, False]
+    assert (told_by(letter).total, "））" in paper_of(letter)) == (None, False)
 
 
 def test_a_new_draft_takes_the_values_into_a_reworded_layout(office):

@@ -13,7 +13,7 @@ from typing import Any
 from django.db.models import QuerySet
 
 from common.wareki import format_date
-from disclosures.letters import drafting, layout_blanks, offer, scopes
+from disclosures.letters import drafting, guidance, layout_blanks, offer, scopes
 from disclosures.letters.services import SHEET, open_letter
 from disclosures.letters.subjects import ABOUT
 from disclosures.models import Letter, LetterStatus
@@ -59,7 +59,7 @@ def context(values: Mapping[str, Any], layout: Mapping[str, Any], baseline: obje
         "sections": [{"is_numbered": one.get("number", True), "columns": (), **one} for one in wording["sections"]],
     }
     words = empty | dict(values)
-    sections = [one for one in words["sections"] if one["text"].strip()]
+    sections = [one for one in guidance.with_guidance(words) if one["text"].strip()]
     head = None
     if "receipt" in words:  # earlier letters print as they did, without the letterhead
         contact = [one["text"] for one in sections if one["key"] == drafting.CONTACT]

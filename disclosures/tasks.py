@@ -16,7 +16,7 @@ from common.wareki import format_date
 from disclosures.appeals.tasks import AppealsUnderWay, StaysToDecide, open_appeals
 from disclosures.cases import related_rows
 from disclosures.cases.narrowing import KEPT_ENOUGH
-from disclosures.cases.open_points import DONE, EXECUTE, WAITS, awaits_execution, with_waits
+from disclosures.cases.open_points import DONE, EXECUTE, REFUND, WAITS, awaits_execution, with_waits
 from disclosures.cases.steps import steps_after_notice, steps_of
 from disclosures.cases.steps.codes import StepCode
 from disclosures.cases.steps.waits import RequestWait, present_wait
@@ -50,7 +50,7 @@ from web.tasks.arrivals import last_of, latest
 from web.tasks.keys import paper_key
 from web.tasks.sources import WEEK
 
-_AFTER_THE_NOTICE = (EXECUTE, DONE, "fee", "remedy", "appeal")
+_AFTER_THE_NOTICE = (EXECUTE, REFUND, DONE, "fee", "remedy", "appeal")
 _EVENTS = {
     "outcomes": ["decided_on", "notified_on"],
     "applications": ["applied_on"],
@@ -102,7 +102,7 @@ def _as_wait(task: Task, wait: RequestWait, today: date) -> Task:
         detail=f"{wait.heading}{until}。{task.detail}",
         state=("waiting", wait.state),
         day=task.day or wait.until,
-        target=wait.until,
+        target=wait.until or wait.owed_since,
         is_awaited=not is_due,
     )
 

@@ -135,6 +135,7 @@ urlpatterns += in_menu(
     path("<int:pk>/applications/<int:row>/remove/", events.RemoveApplicationView.as_view(), name="remove_application"),
     path("<int:pk>/outcomes/<int:row>/cost.pdf", slips.print_cost_notice, name="print_cost_notice"),
     path("<int:pk>/outcomes/<int:row>/pay/", events.RecordPaymentView.as_view(), name="record_payment"),
+    path("<int:pk>/outcomes/<int:row>/cost-told/", events.TellCostView.as_view(), name="tell_cost"),
     path("<int:pk>/payments/<int:row>/remove/", events.RemovePaymentView.as_view(), name="remove_payment"),
     path("<int:pk>/payments/<int:row>/receipt.pdf", slips.print_receipt, name="print_receipt"),
     path("<int:pk>/return/", events.RecordRequestReturnView.as_view(), name="record_request_return"),

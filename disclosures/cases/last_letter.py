@@ -13,7 +13,17 @@ from disclosures.cases.services.closing import awaited_executions, close_request
 from disclosures.decisions.outcomes import ACCEPTING, SHOWING
 from disclosures.execution.accounts import accounts_of
 from disclosures.execution.plans import plans_of
-from disclosures.models import Appeal, DisclosureRequest, Letter, LetterKind, LetterStatus, Outcome, RequestStatus
+from disclosures.models import (
+    Appeal,
+    DisclosureRequest,
+    Execution,
+    Letter,
+    LetterKind,
+    LetterStatus,
+    Outcome,
+    Payment,
+    RequestStatus,
+)
 from dispatches.models import UNDELIVERED, Status
 from history.writing import Actor
 from organization import rules
@@ -61,6 +71,13 @@ def is_last_notice(outcome: Outcome) -> bool:
     return all(other.notified_on for other in others) and _lacks_only(outcome.case, "notice")
 
 
+def lacks_only_money(case: DisclosureRequest, on: date) -> bool:
+    """Return whether all is handed out, and at most a payment or a refund is left."""
+    if case.status != RequestStatus.DECIDED or plans_of(case, awaited_executions(case), on) or unfinished(case, on):
+        return False
+    return refusals(case) in ([], [_REFUSALS["fee"]])
+
+
 def _is_last_service(letter: Letter) -> bool:
     parties = related_rows.standing(letter.case, "appeal_parties")
     others = [party for party in parties if party.appeal_id == letter.appeal_id and party.pk != letter.party_id]
@@ -84,7 +101,7 @@ def is_finished(case: DisclosureRequest, on: date) -> bool:
     return not any(account.refundable for account in accounts_of(case))
 
 
-def close_if_finished(row: Letter | Outcome, years: int | None, on: date, actor: Actor) -> str:
+def close_if_finished(row: Letter | Outcome | Execution | Payment, years: int | None, on: date, actor: Actor) -> str:
     """Close the row's request if a retention period was given and nothing is left; return a sentence if so."""
     if not years:
         return ""

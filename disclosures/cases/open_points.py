@@ -6,7 +6,9 @@ from functools import cache, reduce
 from operator import or_
 from typing import Any
 
-from django.db.models import Case, CharField, Exists, F, OuterRef, Q, QuerySet, Value, When
+from django.db.models import Case, CharField, Exists, F, IntegerField, OuterRef, Q, QuerySet, Subquery, Sum, Value, When
+from django.db.models.functions import Coalesce
+from django.db.models.lookups import GreaterThan
 
 from common.repeated_reads import read_once
 from disclosures.appeals.rules import DECEASED_PARTY, NOT_CLOSED_SINCE, UPHOLDING, corrects, not_carried_out, unserved
@@ -24,6 +26,8 @@ from disclosures.models import (
     Handover,
     Outcome,
     OutcomeKind,
+    Payment,
+    PaymentKind,
     RecipientNotice,
     Referral,
     RequestCorrection,
@@ -109,7 +113,9 @@ POINTS: Sequence[OpenPoint] = (
     OpenPoint("recipient", "提供先への通知", "通知していない提供先があります", RecipientNotice, untold()),
 )  # fmt: skip
 UNDECIDED, EXECUTE, DONE = "undecided", "execute", "done"
+REFUND = "refund"
 WAITS = {point.code: point.waits for point in POINTS} | {UNDECIDED: "決定", EXECUTE: "開示の実施", DONE: "終了"}
+WAITS[REFUND] = "費用の還付"
 _NOTHING_DECIDED = "決定がありません"
 
 
@@ -125,6 +131,16 @@ def awaits_execution() -> Exists:
     return Exists(owed)
 
 
+def _is_overpaid() -> GreaterThan:
+    """Return the requests that hold more money than their executions cost (disclosures.execution.accounts)."""
+    signed = Case(When(kind=PaymentKind.REFUNDED, then=-F("amount")), default="amount", output_field=IntegerField())
+    payments = Payment.objects.standing().filter(case=OuterRef("pk")).exclude(kind=PaymentKind.WAIVED)
+    held = payments.order_by().values("case").annotate(total=Sum(signed)).values("total")
+    executions = Execution.objects.standing().filter(~Q(charge=None) | Q(paid_on=None), case=OuterRef("pk"))
+    cost = executions.order_by().values("case").annotate(total=Sum("fee")).values("total")
+    return GreaterThan(Subquery(held), Coalesce(Subquery(cost), 0, output_field=IntegerField()))
+
+
 def with_waits(rows: QuerySet[DisclosureRequest]) -> QuerySet[DisclosureRequest]:
     """The requests with `waits_for`, a code of WAITS; empty for closed ones."""
     return rows.annotate(waits_for=_first_open_point())
@@ -137,6 +153,7 @@ def _first_open_point() -> Case:
         *(When(point.stands(), then=Value(point.code)) for point in POINTS),
         When(status=RequestStatus.OPEN, then=Value(UNDECIDED)),
         When(awaits_execution(), then=Value(EXECUTE)),
+        When(_is_overpaid(), then=Value(REFUND)),
         default=Value(DONE),
         output_field=CharField(),
     )

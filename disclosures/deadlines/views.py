@@ -44,6 +44,8 @@ def deadline_panel(request: HttpRequest, case: DisclosureRequest) -> dict[str, A
     def left(day: date | None) -> Countdown | None:
         return OfficeDays(policy.closed_days).countdown(day, today) if runs and day else None
 
+    if not runs:  # the policy can no longer be mended for this request
+        deadline = replace(deadline, notes=[])
     if case.erased_on is None and rules.may(request.user, "view_request_outcome"):
         deadline = replace(deadline, notes=[*_sending_notes(case, deadline, runs=runs), *deadline.notes])
     if deadline.day is None and case.status != RequestStatus.OPEN:

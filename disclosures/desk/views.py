@@ -23,7 +23,7 @@ from disclosures.cases.steps.waits import present_wait
 from disclosures.cases.views import case as panels
 from disclosures.cases.views.answering import REQUESTS, find_open, find_request
 from disclosures.cases.wording import present_subject
-from disclosures.decisions.outcomes import draft_of, is_decided_in_full, outcomes_of
+from disclosures.decisions.outcomes import SHOWING, draft_of, is_decided_in_full, outcomes_of
 from disclosures.decisions.services.drafts import is_changeable, reopen_decision
 from disclosures.desk import bends
 from disclosures.desk.execution import ExecuteAndClose
@@ -35,11 +35,11 @@ from disclosures.letters.paper_kind import LETTERS, stored_letter
 from disclosures.letters.services import SHEET, words_of
 from disclosures.letters.subjects import letter_of
 from disclosures.letters.views import gaps_to_mend
-from disclosures.models import DisclosureRequest, Letter, LetterStatus, OutcomeKind, RequestStatus
+from disclosures.models import DisclosureRequest, Letter, LetterKind, LetterStatus, Method, OutcomeKind, RequestStatus
 from disclosures.requesters.services.people import note_visit
 from disclosures.requesters.views.guarding import confidential
 from dispatches.desk import CHANGE, EVENT, Desk, leading
-from dispatches.models import Approval
+from dispatches.models import Approval, Status
 from dispatches.services.approvals import Standing
 from organization import rules
 from organization.http import SignedInRequest
@@ -146,6 +146,7 @@ class RequestDesk(Desk[Letter]):
         context = panels.read(self.request, case, (*panels.SUMMARY, *panels.COURSE)) | {"case": case, "may": self.may}
         asked = {"subject": context["subject"] and present_subject(case)}
         body = render_to_string("disclosures/desk/_summary.html", context | asked)
+        now = current(steps)
         changeable = filter(is_changeable, reversed(self.progress.outcomes) if "remove_outcome" in self.may else ())
         return context | self._beside(steps, shown) | {
             "steps": with_paper_steps([step for step in steps if step.is_open or step.done], shown.get("view")),
@@ -159,6 +160,7 @@ class RequestDesk(Desk[Letter]):
             "offers_change": "decide_request" in self.may and draft_of(case) and not is_writing,
             "changeable": next(changeable, None),
             "issued": self.issued,
+            "encloses_cost": "print_cost_notice" in self.may and _encloses_cost(now.paper if now else None),
             "next_approval": None if shown else next(iter(self.waiting), None),
         }  # fmt: skip
 
@@ -194,6 +196,14 @@ class RequestDesk(Desk[Letter]):
         letter.opened_words = words_of(letter)
         paper = LETTERS.page(letter, {}) if letter.status == LetterStatus.DRAFT else sheet_html(SHEET, letter)
         return {"has_paper": True, "letter": letter, "paper": paper}
+
+
+def _encloses_cost(letter: Letter | None) -> bool:
+    """Return whether the letter is about to leave, and grants copies by post, which have to be paid for first."""
+    if not (letter and letter.kind == LetterKind.DECISION and letter.stage == Status.ISSUED) or letter.appeal_id:
+        return False
+    is_granted = letter.outcome is not None and letter.outcome.kind in SHOWING and letter.outcome.is_as_wished
+    return bool(is_granted and letter.case.wished_method == Method.SENDING)
 
 
 def _named_execution(steps: list[Step], url: str) -> list[Step] | None:

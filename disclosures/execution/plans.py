@@ -197,6 +197,15 @@ class Plan:
     def unpaid(self) -> int | None:
         return None if self.cost is None else max(self.cost - self.account.credit, 0)
 
+    @property
+    def is_cost_told(self) -> bool | None:
+        """Return None where the notice is of an earlier release or was made elsewhere, and nobody has said."""
+        told = told_by(self.letter)
+        told_apart = self.outcome.case.told_cost
+        if told_apart is None and not told.is_stored:
+            return None
+        return self.cost in (told_apart, told.total) if self.cost else None
+
     @cached_property
     def stage(self) -> Stage:
         if self.returned and not self.application:

@@ -7,8 +7,7 @@ from django.utils import timezone
 
 from common.wareki import format_date
 from disclosures.execution.plans import Plan
-from disclosures.execution.prices import handed_quantity
-from disclosures.letters.defaults import notified_postage
+from disclosures.execution.receipts import paid_for
 from disclosures.letters.facts import senders
 from disclosures.models import Application, DisclosureRequest, Method, Outcome, Payment, PaymentKind
 from printing.sheets import Issued, Layout, Sheet, Values, register
@@ -38,7 +37,10 @@ def _head(case: DisclosureRequest, day: date) -> dict[str, str]:
 def _notice_values(outcome: Outcome) -> Values:
     plan = Plan(outcome, timezone.localdate())
     postage = plan.postage(plan.method)
+    person = getattr(outcome.case, "opened_person", {})
     return _head(outcome.case, plan.today) | {
+        "postcode": person.get("postcode", ""),
+        "address": person.get("address", ""),
         "method": Method(plan.method).label if plan.method else "",
         "copies": str(plan.quantity(plan.due_documents)),
         "copy_cost": _yen(plan.cost and plan.cost - (postage or 0)),
@@ -50,25 +52,9 @@ def _notice_values(outcome: Outcome) -> Values:
 
 
 def _receipt_values(payment: Payment) -> Values:
-    copies, postage = _paid_for(payment)
+    copies, postage = paid_for(payment)
     amount = _yen(payment.amount) + (f"（うち送付の費用{_yen(postage)}）" if postage else "")
-    return _head(payment.case, payment.paid_on) | {"copies": copies, "amount": amount}
-
-
-def _paid_for(payment: Payment) -> tuple[str, int | None]:
-    """Return the copies and the postage. Nobody has said how a part payment divides, so it names no postage."""
-    plan = Plan(payment.outcome, payment.paid_on)
-    executions = plan.account.paid_for.get(payment, [])
-    if payment.execution and not payment.execution.is_removed:
-        executions = [payment.execution]
-    if len(executions) == 1:
-        execution = executions[0]
-        postage = execution.application.postage if execution.application else notified_postage(execution.outcome)
-        covers_postage = execution.method == Method.SENDING and (postage or 0) <= payment.amount == execution.charge
-        return str(handed_quantity(execution)), postage if covers_postage else 0
-    if not executions and payment.amount == plan.cost:
-        return str(plan.quantity(plan.due_documents)), plan.postage(plan.method)
-    return "", 0
+    return _head(payment.case, payment.paid_on) | {"copies": str(copies), "amount": amount}
 
 
 def _context(values: Values, layout: Layout, baseline: Values | None = None) -> dict[str, object]:

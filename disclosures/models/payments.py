@@ -56,6 +56,12 @@ class Payment(AboutRequest, TrackedModel):
     kind = models.CharField("区分", max_length=8, choices=PaymentKind)
     amount = models.PositiveIntegerField("金額（円）")
     paid_on = models.DateField("受領、減免または還付をした日")
+    # What its receipt says, whatever becomes of the copies. `postage` is null where it came with its execution,
+    # and in rows of earlier releases.
+    postage = models.PositiveIntegerField("うち送付の費用（円）", null=True, blank=True)
+    sheets = models.PositiveIntegerField("写しの枚数", null=True, blank=True)
+    colour_sheets = models.PositiveIntegerField("うちカラーの枚数", null=True, blank=True)
+    discs = models.PositiveIntegerField("光ディスクの枚数", null=True, blank=True)
     is_removed = models.BooleanField("取消し", default=False)
 
     objects: ClassVar = StandingQuerySet.as_manager()

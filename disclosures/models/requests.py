@@ -142,6 +142,8 @@ class DisclosureRequest(HoldsSealed, CountedSaves, DepartmentScoped, TrackedMode
     fee_waived = models.PositiveIntegerField("手数料の減免額（円）", null=True, blank=True)
     waiver_reason = SealedField("減免の理由", blank=True, longest=MAX_REASON)
     fee_paid_on = models.DateField("手数料の受領日", null=True, blank=True)
+    # The last cost of copies that was told apart from a notice.
+    told_cost = models.PositiveIntegerField("請求者に知らせた費用（円）", null=True, blank=True)
     extended_on = models.DateField("延長を通知した日", null=True, blank=True)
     # Null: all the days that the policy allows.
     extension_days = models.PositiveSmallIntegerField("延長する日数", null=True, blank=True)

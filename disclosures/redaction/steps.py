@@ -38,9 +38,8 @@ def copies(progress: Progress) -> Iterator[Step]:
     elif drafts:
         yield Step(_TITLE, done=True, links=links)
     elif bare:
-        note = "原本を添付すると、この画面で墨塗りができます。紙で作成するときは不要です。"
         button = Button("原本を添付", links[0].url)
-        yield Step(_TITLE, code=StepCode.ORIGINALS, optional=True, note=note, links=links[1:], button=button)
+        yield Step(_TITLE, code=StepCode.ORIGINALS, optional=True, links=links[1:], button=button)
 
 
 def _is_wanted(draft: Draft) -> bool:

@@ -123,6 +123,7 @@ DISCLOSURES |= {
     "remove_application": Rule("実施の申出の取消し", _RUNNING, needs_reason=True, reverse="record_application"),
     "record_payment": Rule("費用の受領・減免・還付の登録", _RUNNING, reverse="remove_payment"),
     "remove_payment": Rule("費用の受領・減免・還付の取消し", _RUNNING, needs_reason=True, reverse="record_payment"),
+    "tell_cost": Rule("費用のお知らせの記録", _RUNNING, only=EDITS),
     "print_cost_notice": Rule("費用のお知らせの印刷", _RUNNING),
     "print_receipt": Rule("領収書の印刷", _office()),
     "record_request_return": Rule("通知書等または写しの返戻の登録", _AFTERWARDS, reverse="revoke_copy_return"),

@@ -9,13 +9,14 @@ from django.utils import timezone
 from common.wareki import format_date
 from disclosures.appeals.services.course import file_appeal
 from disclosures.appeals.services.hearing import redecide_appeal
+from disclosures.cases.open_points import with_waits
 from disclosures.deadlines.services.corrections import ask_request_correction
 from disclosures.decisions.services.documents import Found
 from disclosures.decisions.services.revisions import revise_outcome
 from disclosures.execution.services.returns import record_copy_return
 from disclosures.execution.services.third_parties import tell_third_party
 from disclosures.letters.services.issues import set_day
-from disclosures.models import ExecutionPolicy, FeeSchedule
+from disclosures.models import DisclosureRequest, ExecutionPolicy, FeeSchedule
 from disclosures.statistics.breakdowns import breakdowns
 from dispatches.models import Mode
 from history.writing import SYSTEM
@@ -122,12 +123,14 @@ def test_copies_that_are_asked_for_by_post_wait_for_the_money_and_are_then_a_tas
     assert (officer.chip(), officer.home()) == ("来庁待ち", ([], ["来庁待ち"]))
     assert officer.press("方法や日の申出があった", "申出を登録").status == 422
     officer.record("方法や日の申出があった", "申出を登録", method="sending")
-    assert (officer.chip(), officer.home()) == ("納付待ち", ([], ["納付待ち"]))
+    assert (officer.chip(), officer.home()) == ("納付待ち", (["請求者に費用を知らせる"], []))
     assert "230円" in officer.step()
     assert "（申出は不要です）" not in officer.page().response.text
     notice = officer.printed("費用のお知らせ")
     assert all(fold(words) in notice for words in (PERSON["name"], "120円", "110円", "230円", "窓口で納付", "問合せ先"))
-    assert "先に知らせてください" in officer.step()
+    assert fold(PERSON["address"]) in notice
+    officer.record("費用を知らせた", "金額と納付方法を知らせた")
+    assert officer.home() == ([], ["納付待ち"])
     assert officer.page().root.xpath("//a[contains(@class, 'btn')][.='費用のお知らせを印刷']")
     officer.let_pass(14)
     officer.record("費用が届いた", "費用の受領を登録")
@@ -272,12 +275,23 @@ def test_postage_that_was_not_needed_is_refunded_and_a_payment_is_entered_once(o
     officer.notify("sending")
     page = officer.visitor.open(reverse("record_payment", args=[officer.case.pk, officer.case.outcomes.get().pk]))
     assert [officer.press("費用の受領を登録", page=page).status for _click in range(2)] == [200, 422]
+    receipt = officer.printed("領収書を印刷")
     officer.let_pass(5)
+    assert "110円を還付します" in officer.press("請求者が来庁した").response.text
     officer.record("請求者が来庁した", "写しの交付を登録", **AT_THE_COUNTER)
     assert officer.home() == (["過納の費用を還付する"], [])
+    assert officer.printed("領収書を印刷") == receipt
+    assert with_waits(DisclosureRequest.objects.filter(pk=officer.case.pk)).get().waits_for == "refund"
     assert officer.press("費用の還付を登録", amount="111").status == 422
-    officer.record("費用の還付を登録")
-    assert (officer.figures(), officer.home()) == ([1, 12, 120], (["請求を終了する"], []))
+    officer.record("費用の還付を登録", retention_years="5")
+    assert (officer.figures(), officer.chip()) == ([1, 12, 120], "終了")
+
+
+def test_the_cost_follows_typed_sheets_in_one_press(officer):
+    officer.notify()
+    officer.let_pass(5)
+    officer.record("請求者が来庁した", "写しの交付を登録", sheets="3", payment="received", **AT_THE_COUNTER)
+    assert (officer.figures(), officer.case.payments.get().amount) == ([1, 3, 30], 30)
 
 
 def test_giving_up_copies_that_are_paid_for_names_the_money_and_leads_to_its_refund(officer):
@@ -293,7 +307,7 @@ def test_copies_can_be_asked_for_after_a_reading(officer):
     officer.let_pass(5)
     officer.record("請求者が来庁した", "閲覧を登録", identity_proof="other")
     officer.record("実施の方法や日の申出があった", "申出を登録", method="sending")
-    assert officer.home() == ([], ["納付待ち"])
+    assert officer.home() == (["請求者に費用を知らせる"], [])
     officer.post_paid_copies()
     assert officer.figures() == [1, 12, 230]
 

@@ -103,10 +103,14 @@ def test_the_later_steps_of_a_full_disclosure_only_name_themselves(w):
     assert later_steps(w, case) == ["開示の実施", "終了"]
 
 
-def test_only_withheld_parts_bring_the_step_of_the_copies(w):
+def test_copies_on_paper_have_no_step_and_only_withheld_parts_bring_the_offer_to_redact(w):
     case, referral = referred(w)
     answered(referral, Found("相談票", 2, [name_withheld()]))
-    assert any(step.startswith("写しの作成") for step in later_steps(w, case))
+    assert later_steps(w, case) == ["決定の通知", "開示の実施", "終了"]
+    notified(again(case), kind=OutcomeKind.PARTIAL)
+    assert "画面で墨塗りをする" in desk(w, case).response.text
+    full = notified(documented(received(), Found("相談票", 2)))
+    assert "画面で墨塗りをする" not in desk(w, full.case).response.text
 
 
 def test_what_nobody_holds_has_no_documents_and_no_handing_over_and_closes_with_its_notice(w):

@@ -116,6 +116,7 @@ def _awaiting_money():
     rows = {
         "record_application": outcome,
         "record_payment": outcome,
+        "tell_cost": outcome,
         "remove_application": application,
         "remove_payment": payment,
     }

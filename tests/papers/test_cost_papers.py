@@ -30,6 +30,12 @@ VARIANTS = [
         {
             "payment": Fields(
                 shown="amount paid_on",
+                says={
+                    "postage": "うち送付の費用110円",
+                    "sheets": "白黒2枚",
+                    "colour_sheets": "カラー1枚",
+                    "discs": "光ディスク1枚",
+                },
                 steers={"it names what was paid for": "case outcome execution", "only money has a receipt": "kind"},
             )
         },
@@ -44,5 +50,6 @@ def test_a_slip_shows_its_fields(variant):
     outcome = notified()
     by = {"on": ON, "actor": SYSTEM}
     application = record_application(outcome, method="sending", applied_on=ON, postage=110, copy_cost=30, **by)
-    payment = record_payment(outcome, amount=40, paid_on=ON, **by)
+    payment = record_payment(outcome, amount=140, paid_on=ON, **by)
+    payment.store_as(SYSTEM, action="record_payment", sheets=3, colour_sheets=1, discs=1)
     markers.check(variant, {"outcome": outcome, "application": application, "payment": payment})

@@ -26,7 +26,7 @@ EVENT_BUTTONS = {
     ("file_inaction_appeal", "審査請求を受け付けた"): "Appeal.filed_on",
     ("lift_stay", "解除を登録"): "AppealEvent.happened_on",
     ("notify_outcome", "決定を通知した"): "Outcome.notified_on",
-    ("pay_fee", "費用の受領を登録"): "Execution.paid_on Payment.paid_on",
+    ("pay_fee", "費用の受領を登録"): "Execution.paid_on Payment.paid_on DisclosureRequest.closed_on",
     ("post_release", "公表ページに掲載"): "ReleasePosting.posted_on",
     ("publish_assessment", "公表した日を登録"): "Assessment.published_on",
     ("publish_batch", "#件を公表"): "Incident.published_on",
@@ -38,8 +38,8 @@ EVENT_BUTTONS = {
     ("record_appeal_event", "申立人に結果を通知した"): "AppealEvent.happened_on",
     ("record_distribution", "送付を登録*"): "Distribution.distributed_on",
     ("record_death", "死亡を登録"): "DisclosureRequest.death_known_on Outcome.decided_on",
-    ("record_payment", "費用の受領を登録"): "Payment.paid_on",
-    ("record_payment", "費用の減免を登録"): "Payment.paid_on",
+    ("record_payment", "費用の受領を登録"): "Payment.paid_on DisclosureRequest.closed_on",
+    ("record_payment", "費用の減免を登録"): "Payment.paid_on DisclosureRequest.closed_on",
     ("record_remedy", "実施した日を登録"): "Referral.remedied_on",
     ("record_request_remedy", "実施した日を登録"): "DisclosureRequest.remedied_on",
     ("record_return", "返戻を登録"): "",
@@ -53,6 +53,7 @@ EVENT_BUTTONS = {
     ("stay_disclosure", "執行停止を登録"): "AppealEvent.happened_on",
     ("tell_third_party", "通知した日を登録"): "ThirdParty.told_on",
     ("withdraw_appeal", "取下げを登録"): "Appeal.ruled_on",
+    ("tell_cost", "金額と納付方法を知らせた"): "",
     ("withdraw_request", "取下げを登録"): "Outcome.decided_on DisclosureRequest.closed_on",
 }
 

@@ -82,14 +82,19 @@ def _finished(title: str, row: Execution) -> Step:
 
 
 def with_copies_in_sending(steps: list[Step]) -> list[Step]:
-    """Offer the originals within the posting: as a step of their own, they would be listed after it."""
-    posting = current(steps)
+    """Offer the originals within the handing over. Copies that are made on paper need no step of their own."""
+    present = current(steps)
     copies = next((step for step in steps if step.code == StepCode.ORIGINALS), None)
-    if not (posting and posting.code == StepCode.SEND and copies and copies.button):
+    steps = [step for step in steps if step is not copies]
+    if not (present and present.code in (StepCode.SEND, StepCode.EXECUTE) and copies and copies.button):
         return steps
-    links = [Link(copies.button.label, copies.button.url), *copies.links, *posting.links]
-    merged = replace(posting, note="先に写しを作成します。画面で墨塗りをするときは、原本を添付します。", links=links)
-    return [merged if step is posting else step for step in steps if step is not copies]
+    if present.code == StepCode.SEND:
+        links = [Link(copies.button.label, copies.button.url), *copies.links, *present.links]
+        note = "先に写しを作成します。画面で墨塗りをするときは、原本を添付します。"
+        merged = replace(present, note=note, links=links)
+    else:
+        merged = replace(present, links=[*present.links, Link("画面で墨塗りをする", copies.button.url)])
+    return [merged if step is present else step for step in steps]
 
 
 def _with_query(links: list[Link], query: str) -> list[Link]:
@@ -113,17 +118,38 @@ def _step(progress: Progress, title: str, plan: Plan) -> Step:
     if plan.stage == Stage.SENDING:
         links = [*events[1:], *progress.links("宛名など", "view_letter", plan.letter.pk)] if plan.letter else events[1:]
         title = title.replace(_TITLE, str(Method(plan.method).label))
-        return replace(step, title=title, code=StepCode.SEND, links=links)
+        return replace(step, title=title, code=StepCode.SEND, links=[*_receipt(progress, plan), *links])
     until = None if plan.stage == Stage.RETURNED else plan.until
     wait = replace(_WAITS[plan.stage], until=until, facts=_facts(progress, plan), events=events[1:])
     if plan.stage == Stage.PAYMENT:
-        slip = progress.links("費用のお知らせを印刷", "print_cost_notice", plan.outcome.pk) if plan.unpaid else []
-        wait = replace(wait, heading="請求者に費用を知らせて、納付を待ちます", events=[*slip, *wait.events])
-        step = replace(step, note=step.note or "金額と納付方法をまだ知らせていないときは、先に知らせてください。")
+        wait = _payment_wait(progress, plan, wait)
+        if plan.is_cost_told is None:
+            step = replace(step, note=step.note or "金額と納付方法をまだ知らせていないときは、先に知らせてください。")
     if plan.stage == Stage.APPLICATION and plan.apply_by and plan.apply_by < progress.today:
         note = step.note or f"申出の期限（{day_text(plan.apply_by)}）を経過しました。"
         step = replace(step, optional=is_appealed or not plan.follows_ruling, note=note)
     return replace(step, wait=wait)
+
+
+def _payment_wait(progress: Progress, plan: Plan, wait: RequestWait) -> RequestWait:
+    """A requester who does not know the cost cannot pay, so until then it is the office's turn."""
+    slip = progress.links("費用のお知らせを印刷", "print_cost_notice", plan.outcome.pk) if plan.unpaid else []
+    if plan.is_cost_told is not False:
+        return replace(wait, events=[*slip, *wait.events])
+    return replace(
+        wait,
+        heading="請求者に、費用の額と納付方法を知らせてください",
+        verb="請求者に費用を知らせる",
+        is_task=True,
+        until=None,
+        owed_since=plan.application.applied_on if plan.application else plan.told_on,
+        events=[*slip, *progress.links("費用を知らせた", "tell_cost", plan.outcome.pk), *wait.events],
+    )
+
+
+def _receipt(progress: Progress, plan: Plan) -> list[Link]:
+    receipts = [payment for payment in plan.account.payments if payment.kind == PaymentKind.RECEIVED]
+    return progress.links("領収書を印刷", "print_receipt", receipts[-1].pk) if receipts else []
 
 
 def _objection_wait(progress: Progress, plan: Plan) -> RequestWait | None:

@@ -10,11 +10,15 @@ from web.steps import Step, Wait, awaited, current
 
 @dataclass(frozen=True, kw_only=True)
 class RequestWait(Wait):
-    """`state` names it on a chip. `verb` is the office's task after `until`, or at once with `is_task`."""
+    """`state` names it on a chip. `verb` is the office's task after `until`, or at once with `is_task`.
+
+    `owed_since` is the target day of such a task.
+    """
 
     state: str
     verb: str
     is_task: bool = False
+    owed_since: date | None = None
 
     def is_due(self, today: date) -> bool:
         return self.is_task or (self.until is not None and self.until < today)

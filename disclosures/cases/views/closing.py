@@ -16,9 +16,11 @@ from disclosures.cases.sheets.erasure import CODE
 from disclosures.cases.views.answering import RequestFormView, find_request
 from disclosures.execution.accounts import accounts_of
 from disclosures.execution.handovers import documents_left
-from disclosures.models import Erasure, Outcome
+from disclosures.models import Erasure, Execution, Outcome, Payment
 from web.forms import ReasonForm, StepForm, text_box
 from web.sheets import sheet_pdf
+
+Entry = Outcome | Execution | Payment
 
 
 class ClosingMixin(RequestFormView):
@@ -36,13 +38,13 @@ class ClosingMixin(RequestFormView):
         return form
 
     @transaction.atomic
-    def perform(self, form: StepForm) -> Outcome:
+    def perform(self, form: StepForm) -> Entry:
         years = form.cleaned_data.pop("retention_years", None)
-        outcome: Outcome = super().perform(form)
-        self.closing_words = close_if_finished(outcome, years, self.today, self.user)
-        return outcome
+        entry: Entry = super().perform(form)
+        self.closing_words = close_if_finished(entry, years, self.today, self.user)
+        return entry
 
-    def get_success_message(self, result: Outcome) -> str:
+    def get_success_message(self, result: Entry) -> str:
         return super().get_success_message(result) + self.closing_words
 
 

@@ -8,7 +8,7 @@ from django.core.exceptions import ValidationError
 
 from disclosures.execution.handovers import Disclosed
 from disclosures.execution.plans import Plan
-from disclosures.execution.prices import Quantity, price_lines, total_of
+from disclosures.execution.prices import Quantity, cost_of, price_lines, total_of
 from disclosures.models import Method
 from disclosures.redaction.forms import PreparedCopyMixin
 
@@ -68,6 +68,10 @@ class DocumentsMixin(PreparedCopyMixin):
             self.fields["fee"].initial = cost + postage
         lines = price_lines(Quantity(sheets=2, colour_sheets=1, discs=1), self.plan.schedule)
         prices = [f"{line.medium}1枚{line.price:,}円。" for line in lines if line.price is not None]
+        if cost and cost == cost_of(quantity, self.plan.schedule, Method.COPY):
+            self.fields["sheets"].help_text = "枚数を変えると、費用も単価により変わります。"
+            unit_prices = ",".join("" if line.price is None else str(line.price) for line in lines)
+            self.fields["fee"].widget.attrs |= {"data-prices": unit_prices, "data-credit": self.plan.account.credit}
         self.fields["fee"].help_text = f"{''.join(prices)}送付に要する費用と、受領済みの額を含む合計です。"
 
     def _quantity_of(self, key: str) -> Quantity:
@@ -115,12 +119,17 @@ class DocumentsMixin(PreparedCopyMixin):
         if method == Method.READING and not (fee or is_released):
             given.update(figures)
             return
+        # The price of typed sheets is what the user expects. Other documents or another postage are shown first.
+        is_expected = quantity == typed != counted and self.plan.postage(method) == given["postage"]
         figures |= {_COUNTED[name]: number for name, number in asdict(total).items()}
         figures |= {"priced": cost or 0, "postage": self.plan.postage(method)}
         data = self.data.copy()  # type: ignore[attr-defined]
         for name, number in figures.items():
             data[name] = "" if number is None else str(number)
         self.data = data
+        if is_expected and fee is not None and not is_released:
+            given["fee"] = fee
+            return
         told = "枚数と費用を入力して" if fee is None else "枚数と費用を計算し直しました。確認して"
         raise ValidationError({"sheets": f"選択した文書と方法に合わせて{told}、もう一度登録してください。"})
 

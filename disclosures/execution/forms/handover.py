@@ -164,11 +164,18 @@ class ExecuteDisclosureForm(DocumentsMixin, RedactionForm, CaseForm):
             return ""
         cost = f"{fee:,}円" if fee else "費用なし"
         if fee and not self.asks_payment:
-            cost += "（受領済み）" if self.plan.account.refundable else "（減免済み）"
+            cost += self._settled_text(fee)
         elif self.plan.returned and not fee:
             cost = "追加の費用なし"
         names = "、".join(row.name for row in self.plan.due_documents)
         return "　".join(filter(None, [names, str(self._shown_quantity()), cost]))
+
+    def _settled_text(self, fee: int) -> str:
+        account = self.plan.account
+        if not account.refundable:
+            return "（減免済み）"
+        surplus = min(account.credit - fee, account.refundable)
+        return f"（{account.refundable:,}円を受領済み。{surplus:,}円を還付します）" if surplus else "（受領済み）"
 
     def _line(self, label: str, value: str, source: str, *names: str) -> KnownValue:
         fields = [self[name] for name in names if name in self.fields]

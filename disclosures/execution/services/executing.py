@@ -21,7 +21,7 @@ from disclosures.deadlines.terms import execution_earliest
 from disclosures.decisions.outcomes import wait_runs_from
 from disclosures.execution.accounts import is_self_paid
 from disclosures.execution.handovers import Disclosed, disclosed_by, parts_key, present_application
-from disclosures.execution.services.payments import pay_rest, settle
+from disclosures.execution.services.settlements import pay_rest, settle
 from disclosures.execution.services.third_parties import is_told, opponents
 from disclosures.letters.told import announced_days
 from disclosures.models import AppealParty, Document, Execution, Handover, Method, Outcome, PaymentKind

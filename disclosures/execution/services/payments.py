@@ -1,4 +1,4 @@
-"""Record the money for copies, and keep each execution's fee and day of payment in line with it."""
+"""Record the money for copies."""
 
 from datetime import date
 
@@ -9,9 +9,14 @@ from disclosures.appeals.decisions import first_told_on, in_force
 from disclosures.cases.services.entries import take_back, write
 from disclosures.cases.services.rows import locked_row, require_day
 from disclosures.execution.accounts import Account, is_self_paid
+from disclosures.execution.plans import Plan
+from disclosures.execution.receipts import receipt_values
+from disclosures.execution.services.settlements import pay_rest, settle
 from disclosures.models import Execution, Outcome, Payment, PaymentKind
 from history.errors import DomainError
 from history.writing import Actor
+
+__all__ = ["pay_rest", "record_payment", "remove_execution", "remove_payment", "settle", "tell_cost"]
 
 
 @transaction.atomic
@@ -44,9 +49,22 @@ def record_payment(
         raise DomainError(f"費用の{label}は、開示する決定を通知した後に登録してください。")
     require_day(outcome.case, f"{label}した日", paid_on, on)
     values = {"outcome": outcome, "kind": kind, "amount": amount, "paid_on": paid_on}
+    if kind == PaymentKind.RECEIVED:
+        values |= receipt_values(outcome, amount, paid_on)
     payment: Payment = write(Payment(case=outcome.case), actor, "record_payment", values, {})
     settle(outcome, actor, "record_payment")
     return payment
+
+
+@transaction.atomic
+def tell_cost(outcome: Outcome, *, on: date, actor: Actor) -> Outcome:
+    """Record that the requester was told the present cost. Raises DomainError."""
+    outcome = locked_row(outcome, actor, "tell_cost")
+    plan = Plan(outcome, on)
+    if not (plan.is_offered and plan.unpaid):
+        raise DomainError("お知らせする額がありません。額が未定のときは、申出の登録で費用を入力してください。")
+    write(outcome.case, actor, "tell_cost", {"told_cost": plan.cost}, {})
+    return outcome
 
 
 @transaction.atomic
@@ -68,25 +86,3 @@ def remove_execution(execution: Execution, *, reason: str, actor: Actor, keeps_p
         write(Payment(case=execution.case, outcome=execution.outcome), actor, "record_payment", values, {})
     settle(execution.outcome, actor, action, reason)
     return execution
-
-
-def pay_rest(execution: Execution, kind: str, paid_on: date, actor: Actor, action: str) -> None:
-    """Record what an execution of a locked request still owes as received or waived."""
-    if owed := Account(execution.outcome).settlements[execution].owed:
-        values = {"execution": execution, "kind": kind, "amount": owed, "paid_on": paid_on}
-        write(Payment(case=execution.case, outcome=execution.outcome), actor, action, values, {})
-
-
-def settle(outcome: Outcome, actor: Actor, action: str, reason: str = "") -> Account:
-    """Store the account's result in its executions, from which lists, tasks and the yearly figures read it."""
-    account = Account(outcome)
-    for execution, settlement in account.settlements.items():
-        fee = settlement.charge - settlement.waived
-        paid_on = None if settlement.owed else settlement.last_paid_on
-        if (fee, paid_on) != (execution.fee, execution.paid_on):
-            waived = execution.fee + (execution.waived or 0) - fee
-            charge = settlement.charge if paid_on or settlement.waived else None
-            execution.store_as(
-                actor, action=action, reason=reason, charge=charge, fee=fee, waived=waived or None, paid_on=paid_on
-            )
-    return account

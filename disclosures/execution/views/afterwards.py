@@ -6,7 +6,9 @@ from disclosures.appeals.decisions import in_force
 from disclosures.appeals.services import parties
 from disclosures.appeals.stays import stays_of
 from disclosures.cases.forms.parts import RemoveActForm
+from disclosures.cases.last_letter import lacks_only_money
 from disclosures.cases.views.answering import AsksByDayView, RequestFormView
+from disclosures.cases.views.closing import ClosingMixin
 from disclosures.cases.views.rows import DayFormView, RemovalView, RowFormView
 from disclosures.decisions.views.referring import ReferralFormView
 from disclosures.execution.accounts import Account
@@ -85,7 +87,8 @@ class ExecuteDisclosureView(RowFormView):
         return named if named in ACTS else ""
 
     def get_success_message(self, result: Execution) -> str:
-        return f"{ACTS[result.method]}を登録しました。"
+        cost = f"費用は{result.fee:,}円です。" if result.fee else ""
+        return f"{ACTS[result.method]}を登録しました。{cost}"
 
     def page_context(self, form: Any) -> dict[str, Any]:
         self.submit_label = f"{ACTS.get(form['method'].value(), '実施')}を登録"
@@ -96,13 +99,16 @@ class ExecuteDisclosureView(RowFormView):
         return {"earliest": executing.earliest(self.object), "new_figures": figures, "stay": why}
 
 
-class PayFeeView(DayFormView, RowFormView):
+class PayFeeView(ClosingMixin, DayFormView, RowFormView):
     service = executing.pay_fee
     heading = "費用の受領"
     submit_label = "費用の受領を登録"
     rows = "executions"
     day_field = ("paid_on", "費用の受領日")
     success_message = "費用の受領を登録しました。"
+
+    def ends_request(self) -> bool:
+        return lacks_only_money(self.subject, self.today)
 
     def get_explanation(self) -> str:
         settlement = Account(self.object.outcome).settlements.get(self.object)

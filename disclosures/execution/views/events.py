@@ -5,7 +5,9 @@ from functools import partial
 
 from disclosures.cases import related_rows
 from disclosures.cases.forms.parts import RemovalForm
+from disclosures.cases.last_letter import lacks_only_money
 from disclosures.cases.views.answering import RequestFormView
+from disclosures.cases.views.closing import ClosingMixin
 from disclosures.cases.views.rows import RemovalView, RowFormView
 from disclosures.execution.forms.events import ApplicationForm, PaymentForm
 from disclosures.execution.plans import Plan
@@ -37,7 +39,19 @@ class RemoveApplicationView(RemovalView):
     rows = "applications"
 
 
-class RecordPaymentView(RowFormView):
+class TellCostView(RowFormView):
+    service = payments.tell_cost
+    heading = "費用のお知らせ"
+    submit_label = "金額と納付方法を知らせた"
+    success_message = "費用を知らせたことを登録しました。"
+    rows = "outcomes"
+
+    def get_explanation(self) -> str:
+        unpaid = Plan(self.object, self.today).unpaid
+        return f"納付する額は、{unpaid:,}円です。" if unpaid else ""
+
+
+class RecordPaymentView(ClosingMixin, RowFormView):
     """`?kind=` makes it the page of a waiver or a refund."""
 
     form_class = PaymentForm
@@ -54,6 +68,9 @@ class RecordPaymentView(RowFormView):
 
     def form_options(self) -> dict[str, object]:
         return {"plan": Plan(self.object, self.today), "kind": self.kind}
+
+    def ends_request(self) -> bool:
+        return lacks_only_money(self.subject, self.today)
 
 
 class RemovePaymentView(RowFormView):

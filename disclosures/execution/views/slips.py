@@ -22,7 +22,8 @@ def print_cost_notice(request: SignedInRequest, pk: int, row: int) -> HttpRespon
     case = find_request(request, "print_cost_notice", pk)
     outcome = row_of(case.outcomes.standing(), row)
     plan = Plan(outcome, timezone.localdate())
-    if not (plan.is_offered and plan.unpaid):
+    is_enclosed = plan.letter is not None and plan.decision.discloses and not case.lapsed_on
+    if not ((plan.is_offered or is_enclosed) and plan.unpaid):
         messages.error(request, "お知らせする額がありません。額が未定のときは、申出の登録で費用を入力してください。")
         return go_to(request, case)
     return _print(request, NOTICE, outcome, "費用のお知らせの印刷")

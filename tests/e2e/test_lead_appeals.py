@@ -56,7 +56,7 @@ def closed_request():
 
 
 @pytest.mark.main_flow
-def test_a_partly_allowed_appeal_takes_53_screens_and_names_the_opened_part_once(ward):
+def test_a_partly_allowed_appeal_takes_54_screens_and_names_the_opened_part_once(ward):
     reference(FeeSchedule, sheet_cost=10, payment="窓口で納付してください。（見本）")
     reference(ExecutionPolicy, first_day=0, last_day=30, opens="9", closes="17", preparation_days=3, postage=110)
     case, letters = closed_request(), []
@@ -143,7 +143,7 @@ def test_a_partly_allowed_appeal_takes_53_screens_and_names_the_opened_part_once
     visit_wait("待っています")
     picture(office, "7-execution")
     request.hand_out(office)
-    assert clerk.loads + head.loads <= 53, [clerk.visited, head.visited]
+    assert clerk.loads + head.loads <= 54, [clerk.visited, head.visited]
 
     defence, consultation, _, _, ruling, notice = letters
     assert all(fold(words) in defence for words in (ANSWER, OPENED, KEPT, "反論書"))

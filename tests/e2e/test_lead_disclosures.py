@@ -39,7 +39,7 @@ def first_letter(ward, department):
 
 
 @pytest.mark.main_flow
-def test_an_ordinary_disclosure_takes_21_screens_and_its_letter_one_typed_field(ward, caplog):
+def test_an_ordinary_disclosure_takes_twenty_screens_and_its_letter_one_typed_field(ward, caplog):
     caplog.set_level(logging.INFO)
     choose()
     reference(FeeSchedule, sheet_cost=10, payment="窓口で納付してください。（見本）")
@@ -109,7 +109,7 @@ def test_an_ordinary_disclosure_takes_21_screens_and_its_letter_one_typed_field(
     clerk.start(title)
     clerk.primary("請求者が来庁した")
     request.hand_out(office)
-    assert sum(walk.loads for walk in walks) <= 21, [walk.visited for walk in walks]
+    assert sum(walk.loads for walk in walks) <= 20, [walk.visited for walk in walks]
     assert ward.window("hoiku-tanto").goto(address).status == 404
 
     ward.settle()

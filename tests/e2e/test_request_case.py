@@ -106,8 +106,6 @@ def choose_result(page, result="全部開示"):
 
 def adopt_partial_disclosure(page):
     choose_result(page, "部分開示")
-    page.get_by_label("上記の意見を採用する").check()
-    expect(page.locator(".htmx-request")).to_have_count(0)
 
 
 def decide_and_notify(page):

@@ -86,7 +86,7 @@ def test_a_town_issues_its_first_annual_report_within_six_pages_and_finds_it_on_
 
 
 @pytest.mark.main_flow
-def test_a_town_issues_its_first_decision_letter_within_fifteen_pages(town):
+def test_a_town_issues_its_first_decision_letter_within_ten_pages(town):
     walk = Walk(page := town.window())
     page.get_by_label("利用者名").fill("kanri")
     page.get_by_label("パスワード").fill(PASSWORD)
@@ -121,7 +121,7 @@ def test_a_town_issues_its_first_decision_letter_within_fifteen_pages(town):
 
     letter = town.paper(page, re.compile("^PDF出力$"))
     assert [words for words in ("見本町長見本太郎", "見本町1番地", request.TITLE) if fold(words) not in letter] == []
-    assert walk.loads <= 19, walk.visited
+    assert walk.loads <= 10, walk.visited
     request.hand_out(page)
 
     page.goto("/")

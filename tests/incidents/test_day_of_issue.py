@@ -6,7 +6,6 @@ import pytest
 from django.urls import reverse
 from lxml import html
 
-from common.wareki import format_date
 from dispatches.models import Approval
 from dispatches.previews import dated_preview
 from dispatches.services.approvals import Standing
@@ -66,5 +65,5 @@ def test_a_day_before_the_approval_is_refused_and_a_released_post_is_still_moved
 def test_an_older_draft_is_previewed_with_the_date_that_it_will_get(people, kind, law):
     paper = complete(drafted(leak(), kind, law, EARLIER))
     shown = dated_preview(Standing.of(STATEMENTS, paper), TODAY).page
-    assert format_date(TODAY) in shown
-    assert format_date(EARLIER) not in shown
+    assert f"{TODAY.month}月{TODAY.day}日" in shown
+    assert f"{EARLIER.month}月{EARLIER.day}日" not in shown

@@ -18,20 +18,28 @@ def outdated_headings(minutes: Minutes) -> dict[str, str]:
     if not trail or trail[0].action != "begin_minutes":
         return {}
     found = {}
+    may_be_emptied = minutes.follows_record and not minutes.settled_on
     for name, now in headings_of(minutes.meeting).items():
         writes = [row.action for last, row in pairwise(trail) if getattr(last, name) != getattr(row, name)]
-        if now and now != getattr(minutes, name) and not (writes and writes[-1] in _TYPING):
+        is_typed = writes and writes[-1] in _TYPING
+        if (now or may_be_emptied) and now != getattr(minutes, name) and not is_typed:
             found[name] = now
     return found
 
 
+def following_headings(minutes: Minutes) -> dict[str, str]:
+    """Return the headings that a draft shows in place of its stored ones. Settled minutes have none."""
+    return {} if minutes.settled_on else outdated_headings(minutes)
+
+
 def minutes_changes(minutes: Minutes) -> list[ChangedFact]:
-    """List the outdated headings, and the explainers and results changed since the settling; none once published."""
+    """List the headings, explainers and results that changed since the settling; none once published."""
     if minutes.status == MinutesStatus.PUBLISHED:
         return []
+    outdated = outdated_headings(minutes) if minutes.settled_on else {}
     headings = [
         ChangedFact(str(getattr(Minutes, name).field.verbose_name), getattr(minutes, name), now)
-        for name, now in outdated_headings(minutes).items()
+        for name, now in outdated.items()
     ]
     items = changed_since_minutes(minutes.meeting) if minutes.settled_on else []
     items.extend(dict.fromkeys(line.item for line in invented_lines(minutes) if line.item and is_outdated(line)))

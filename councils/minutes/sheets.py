@@ -10,6 +10,7 @@ from common.wareki import format_date
 from councils.agenda import sheets as agenda
 from councils.minutes import editions
 from councils.minutes.arrangement import arranged
+from councils.minutes.changes import following_headings
 from councils.models import Minutes, Utterance
 from councils.models.minutes import HEADINGS
 from files import issued
@@ -25,8 +26,10 @@ def values(minutes: Minutes) -> Mapping[str, Any]:
 
     A line of the record also has its `kind`. The title of unsettled minutes ends with （案）.
     """
-    title = minutes.title if minutes.settled_on else f"{minutes.title.removesuffix(DRAFT_MARK)}{DRAFT_MARK}"
-    return {**_head(minutes), "title": title, "said": [_printed(row) for row in arranged(minutes)]}
+    head = _head(minutes) | following_headings(minutes)
+    if not minutes.settled_on:
+        head["title"] = head["title"].removesuffix(DRAFT_MARK) + DRAFT_MARK
+    return {**head, "said": [_printed(row) for row in arranged(minutes)]}
 
 
 def _printed(row: Utterance) -> dict[str, Any]:

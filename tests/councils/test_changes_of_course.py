@@ -13,7 +13,7 @@ from councils.meetings.services.attendance import call_members, record_presence,
 from councils.meetings.services.outcomes import settle_items
 from councils.members.services.members import hold_office
 from councils.minutes.drafting import headings_of
-from councils.minutes.services.minutes import begin_minutes, publish_minutes, refresh_minutes, send_minutes
+from councils.minutes.services.minutes import begin_minutes, publish_minutes, send_minutes
 from councils.minutes.services.utterances import MemberNamed, add_utterance
 from councils.models import Member, OfficeHolding, Term
 from history.writing import SYSTEM
@@ -202,9 +202,6 @@ def test_the_question_about_the_ward_side_keeps_the_request_for_approval(secreta
         token = secretary.get(minutes.get_absolute_url()).context["form"]["token"].value()
         return secretary.post(reverse("save_minutes", args=[minutes.pk]), {"then": "settle-submit", "token": token})
 
-    record_presence(meeting.attendances.last(), came=False, actor=SYSTEM)
-    assert press()["Location"] == minutes.get_absolute_url()  # where 最新の内容を反映 is
-    refresh_minutes(minutes, actor=SYSTEM)
     assert send(secretary, press()["Location"], titles="").status_code == 303
     assert "決裁を依頼しました" in secretary.get(minutes.get_absolute_url()).text
 

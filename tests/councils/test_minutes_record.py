@@ -79,7 +79,9 @@ def test_the_published_minutes_have_the_real_explainer_the_late_member_and_the_c
     assert "出席者にな" not in write(client, minutes, attending=["収納係長"]).text
     late = meeting.attendances.last()
     record_presence(late, came=True, stretches=[(time(10, 30), None)], actor=SYSTEM)
-    client.post(reverse("refresh_minutes", args=[minutes.pk]))
+    minutes.refresh_from_db()
+    assert str(late) in sheets.values(minutes)["members"]
+    assert str(late) in opened(client, minutes)["members"]
     remark = minutes.utterances.get(speaker="委員")
     write(client, minutes, **{f"text-{remark.pk}": "三年で消しますか。", "then": "send"})
     write(client, minutes, then="settle")
@@ -214,3 +216,17 @@ def test_a_written_meeting_asks_for_no_explainer_and_misses_nobody(client, meeti
     meeting.store_as(SYSTEM, action="edit_meeting", replies_due_on=meeting.held_on)
     page = write(client, begin_minutes(meeting, actor=SYSTEM), **{"said-opening": "（収納課長）書面で回答します。"})
     assert ("書面で回答します。" in page.text, "説明者" in page.text, "出席者にな" in page.text) == (True, False, False)
+
+
+def test_the_headings_follow_the_meeting_until_they_are_typed_or_settled(client, meeting):
+    minutes = begin_minutes(meeting, actor=SYSTEM)
+    late = meeting.attendances.last()
+    record_presence(late, came=True, actor=SYSTEM)
+    write(client, minutes, observers="なし")
+    record_presence(late, came=False, actor=SYSTEM)
+    Meeting.objects.get(pk=meeting.pk).store_as(SYSTEM, action="edit_meeting", place="別館", observers=2)
+    minutes = settled(minutes)
+    assert (str(late) in minutes.members, minutes.place, minutes.observers) == (False, "別館", "なし")
+    record_presence(late, came=True, actor=SYSTEM)
+    assert str(late) not in sheets.values(minutes)["members"]
+    assert len(minutes_changes(minutes)) == 1

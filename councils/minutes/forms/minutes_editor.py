@@ -14,6 +14,7 @@ from common.municipality import localize_lazy
 from common.validators import long_text, text_up_to
 from councils.minutes.absentees import absentees
 from councils.minutes.arrangement import OPENING, Section, agenda_lines, arranged, sections_of
+from councils.minutes.changes import following_headings
 from councils.minutes.forms.minutes import SPEAKERS
 from councils.minutes.forms.ward_side import SpeakerFieldsForm
 from councils.minutes.offers import titles_in
@@ -55,6 +56,7 @@ class MinutesEditorForm(SpeakerFieldsForm):
 
     def __init__(self, data: QueryDict | None = None, *, minutes: Minutes, page: str | None = None) -> None:
         super().__init__(None if data is None else data.copy())
+        vars(minutes).update(following_headings(minutes))  # As a model form does, it fills its row without saving.
         self.minutes = minutes
         self.lines = agenda_lines(minutes.meeting)
         rows = arranged(minutes, self.lines)

@@ -12,10 +12,10 @@ from councils.meetings import notifications
 from councils.meetings.locks import locked_minutes
 from councils.meetings.services.attendance import name_ward_side
 from councils.minutes import editions
-from councils.minutes.changes import minutes_changes, outdated_headings
+from councils.minutes.changes import minutes_changes
 from councils.minutes.drafting import headings_of
 from councils.minutes.marks import unresolved
-from councils.minutes.services.results import redraft_lines, replace_invented_lines
+from councils.minutes.services.results import redraft_headings, redraft_lines, replace_invented_lines
 from councils.minutes.sheets import CODE
 from councils.models import (
     CorrectionStatus,
@@ -106,10 +106,8 @@ def refresh_minutes(minutes: Minutes, *, actor: Actor) -> Minutes:
     if (found := minutes_changes(minutes)) and minutes.settled_on:
         minutes = return_minutes(minutes, reason=summary(found)[:500], actor=actor)
     redraft_lines(minutes, actor)
-    if not (headings := outdated_headings(minutes)):
-        return minutes
-    minutes.check_lock(minutes.lock)  # whoever has them open sees that they changed
-    return minutes.store_as(actor, action="refresh_minutes", **headings)
+    redraft_headings(minutes, actor)
+    return minutes
 
 
 @transaction.atomic
@@ -132,6 +130,7 @@ def settle_minutes(minutes: Minutes, *, actor: Actor, reason: str = "", ward_sid
     if minutes.meeting.status not in (MeetingStatus.OPEN, MeetingStatus.CLOSED):
         raise DomainError("開会していない会議の会議要録は、確定できません。開会した後に確定してください。")
     require_unchanged(minutes_changes(minutes))
+    redraft_headings(minutes, actor)
     if (marks := marks_left(minutes)) and not reason:
         raise UnresolvedMarks(marks)
     if (count := beside_closed(minutes)) and not reason:

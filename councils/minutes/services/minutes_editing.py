@@ -8,12 +8,13 @@ from django.db import transaction
 
 from councils.meetings.locks import lock_meeting
 from councils.minutes.services.minutes import edit_minutes, locked
-from councils.minutes.services.results import redraft_lines
+from councils.minutes.services.results import redraft_headings, redraft_lines
 from councils.minutes.services.utterances import edit_utterance, remove_utterance, write_utterance
 from councils.minutes.services.ward_side import ACTION, name_ward_speakers
 from councils.minutes.transcript import Speech
 from councils.models import Minutes, Utterance
 from councils.models.minutes import LineKind
+from history.errors import StaleEdit
 from history.once import once
 from history.writing import Actor
 from organization import rules
@@ -40,9 +41,13 @@ def save_minutes(
     Raises StaleEdit, AlreadySent, MemberNamed, ValidationError.
     """
     lock_meeting(minutes.meeting)  # The meeting is always locked before its minutes.
-    rules.require(actor, "save_minutes", locked(minutes))
+    stored = locked(minutes)
+    rules.require(actor, "save_minutes", stored)
+    if headings is not None and stored.lock != minutes.lock:
+        raise StaleEdit(stored)
+    redraft_headings(stored, actor)  # It comes first, so that a heading which only followed does not count as typed.
     if headings is not None:
-        edit_minutes(minutes, values=headings, lock=minutes.lock, actor=actor)
+        edit_minutes(stored, values=headings, lock=stored.lock, actor=actor)
     if ward_side is not None or explainers:
         name_ward_speakers(minutes.meeting, titles=ward_side, explainers=explainers, actor=actor)
     minutes = locked(minutes)

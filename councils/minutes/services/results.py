@@ -1,11 +1,18 @@
-"""Stores the lines that minutes print from the meeting's record."""
+"""Stores the headings and lines that minutes print from the meeting's record."""
 
 from councils.minutes.arrangement import arranged, words_of
+from councils.minutes.changes import following_headings
 from councils.minutes.results import invented_lines
 from councils.models import Minutes
 from history.writing import Actor
 
 _ACTION = "refresh_minutes"
+
+
+def redraft_headings(minutes: Minutes, actor: Actor) -> None:
+    """Store the headings that the draft shows. The caller has locked the minutes."""
+    if headings := following_headings(minutes):
+        minutes.store_as(actor, action=_ACTION, lock=minutes.lock + 1, **headings)
 
 
 def redraft_lines(minutes: Minutes, actor: Actor) -> None:

@@ -3,8 +3,10 @@
 from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import date
+from typing import Self
 
 from django.db.models import Q, QuerySet
+from django.utils import timezone
 
 from common.wareki import format_date
 from councils.agenda.agenda import fullwidth
@@ -70,12 +72,17 @@ class ActivityReport(Matter):
         for body in cls.rows(day):
             if not also_listed and open_items(cls.code, body.pk).exists():
                 continue
-            reported = cls._reported(body)
-            events = events_between(body.hears_activities_from or day, day)
-            unreported = [event for event in events if event.key not in reported]
-            if unreported:
-                found.append(cls(body, unreported, day))
+            report = cls.of(body, day)
+            if report.events:
+                found.append(report)
         return found
+
+    @classmethod
+    def of(cls, body: Body, day: date) -> Self:
+        """Return what is unreported on `day`."""
+        reported = cls._reported(body)
+        events = events_between(body.hears_activities_from or day, day)
+        return cls(body, [event for event in events if event.key not in reported], day)
 
     @classmethod
     def _reported(cls, body: Body) -> set[str]:
@@ -116,6 +123,16 @@ class ActivityReport(Matter):
             else:
                 lines.append("なし")
         return "\n".join(lines)
+
+
+def newer_report(item: AgendaItem, meeting: Meeting) -> ActivityReport | None:
+    """Return the report as it would be made today, if the item lists other events and the packet is not settled."""
+    if item.matter_kind != ActivityReport.code or meeting.body.hears_activities_from is None:
+        return None
+    if meeting.distributions.filter(paper=None).exists():
+        return None
+    report = ActivityReport.of(meeting.body, timezone.localdate())
+    return None if set(report.keys) == set(item.matter_keys) else report
 
 
 def _table_row(event: ActivityEvent) -> str:

@@ -4,6 +4,7 @@ from collections.abc import Sequence
 from operator import attrgetter
 
 from councils.agenda import call_offs
+from councils.agenda.activities import newer_report
 from councils.agenda.agenda import Part, read
 from councils.models import AgendaItem, Meeting, MeetingStatus
 from history.facts import ChangedFact
@@ -11,7 +12,7 @@ from organization.present_names import successor_names
 from records.models import Proposal
 from records.states import Status
 
-_LABELS = {"presenter": "説明担当課", "title": "件名", "proposal": "案件"}
+_LABELS = {"presenter": "説明担当課", "title": "件名", "proposal": "案件", "matter_keys": "対象の業務"}
 
 
 def outdated_fields(meeting: Meeting, parts: Sequence[Part] | None = None) -> list[tuple[AgendaItem, str, str]]:
@@ -37,6 +38,8 @@ def outdated_fields(meeting: Meeting, parts: Sequence[Part] | None = None) -> li
             now = {"proposal": "取下げ（議題から削除します）"}
         if call_offs.was_undone(item):
             now = {"proposal": "取りやめの取消し（議題から削除します）"}
+        if report := newer_report(item, meeting):
+            now["matter_keys"] = f"{len(report.events)}件（資料の本文を作り直します）"
         found += [(item, name, value) for name, value in now.items() if value != getattr(item, name)]
     return found
 
@@ -44,6 +47,14 @@ def outdated_fields(meeting: Meeting, parts: Sequence[Part] | None = None) -> li
 def agenda_changes(meeting: Meeting, parts: Sequence[Part] | None = None) -> list[ChangedFact]:
     """`outdated_fields`, to be shown."""
     return [
-        ChangedFact(f"議題「{item}」の{_LABELS[name]}", "付議" if name == "proposal" else getattr(item, name), value)
+        ChangedFact(f"議題「{item}」の{_LABELS[name]}", _before(item, name), value)
         for item, name, value in outdated_fields(meeting, parts)
     ]
+
+
+def _before(item: AgendaItem, name: str) -> str:
+    if name == "proposal":
+        return "付議"
+    if name == "matter_keys":
+        return f"{len(item.matter_keys)}件"
+    return str(getattr(item, name))

@@ -11,6 +11,7 @@ from history.errors import DomainError
 from history.writing import Actor
 from organization import rules
 from records.models import Proposal
+from records.proposals.services.telling import tell_department
 
 NO_PAPER = "この案件には、補足できる会議資料がありません。次第に追加された後に、入力できます。"
 SETTLED = "資料一式が確定しているため、補足は変更できません。変更が必要なときは、審議会事務局に連絡してください。"
@@ -34,6 +35,9 @@ def add_filing_papers(item: AgendaItem, *, actor: Actor) -> list[MeetingPaper]:
         added.append(first)
     earlier = MeetingPaper.objects.filter(item__proposal=proposal, is_from_filing=True).order_by("pk").last()
     first.store_as(actor, action="add_meeting_paper", is_from_filing=True, addition=earlier.addition if earlier else "")
+    if not is_packet_settled(meeting):
+        words = f"の{meeting}の資料を作成しました。資料一式が確定するまで、「会議資料に補足する」で書き足せます。"
+        tell_department(proposal, words, actor=actor)
     return [first if paper == first else paper for paper in added]
 
 

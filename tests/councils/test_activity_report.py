@@ -7,14 +7,16 @@ from django.urls import reverse
 from django.utils import timezone
 
 from councils.agenda import matters
-from councils.agenda.services.agenda import remove_agenda_item
+from councils.agenda.services.agenda import refresh_agenda, remove_agenda_item
 from councils.agenda.services.matters import bring_matter
 from councils.meetings.services.outcomes import record_outcome
-from councils.models import Result
+from councils.models import MeetingStatus, Result
 from councils.papers.packet import print_packet
+from councils.papers.services import NotDistributable, distribute, require_distributable
 from history.errors import DomainError
 from history.writing import SYSTEM
 from organization.models import Role
+from registry.models import ActivityVersion
 from tests.councils.sittings import adjourned, sitting
 from tests.organization.factories import DepartmentFactory, person
 from tests.printing.papers import pages_of
@@ -88,6 +90,25 @@ def test_a_report_that_was_not_heard_is_offered_again(meeting):
     item.refresh_from_db()
     remove_agenda_item(item, reason="延期のため", actor=SYSTEM)
     assert [one.keys for one in offered(meeting)] == [matter.keys]
+
+
+def test_the_list_follows_the_facts_until_the_packet_is_settled(meeting):
+    meeting.store_as(SYSTEM, action="undo_opening", reason="試験のため", status=MeetingStatus.PREPARING)
+    (matter,) = offered(meeting)
+    bring_matter(meeting, matter=matter, actor=SYSTEM)
+    require_distributable(meeting)
+    undone = ActivityVersion.objects.get(name="給付金の業務")
+    undone.store_as(SYSTEM, action="load_demo", valid_to=None, abolished_on=None, abolition_reason="")
+    registered_activity(on=date(2024, 1, 10), name="後から登録した業務")
+    with pytest.raises(NotDistributable, match="対象の業務"):
+        require_distributable(meeting)
+    refresh_agenda(meeting, actor=SYSTEM)
+    text = packet_text(meeting)
+    assert "後から登録した業務" in text
+    assert "給付金の業務" not in text
+    distribute(meeting, print_packet(meeting, timezone.localdate(), False), actor=SYSTEM)
+    registered_activity(on=date(2024, 1, 11), name="確定後の業務")
+    require_distributable(meeting)
 
 
 def test_a_body_that_does_not_want_it_is_not_offered_it(meeting):

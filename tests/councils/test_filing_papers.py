@@ -1,5 +1,6 @@
 """The paper of a filing is made from the filing, and its 課 can add to it."""
 
+import re
 from datetime import date
 
 import pytest
@@ -16,12 +17,13 @@ from councils.papers.packet_contents import is_outdated
 from councils.papers.services import distribute
 from history.stories import Story
 from history.writing import SYSTEM
+from notices.models import Notice
 from organization.models import Role
 from records.register.services.amending import revise_record
 from records.sheets.kinds import OUT_OF_PURPOSE
 from tests.councils.sittings import adjourned, sitting
 from tests.organization.factories import person
-from tests.printing.papers import pages_of
+from tests.printing.papers import pages_of, poppler
 from tests.records.factories import UNDER_THE_ACT, accepted_under_the_act, draft, edited, the_record, token
 from tests.records.paper_factories import paper_draft
 from tests.seeds import seed_layouts
@@ -54,6 +56,11 @@ def pages(meeting):
     return ["".join(page.split()) for page in pages_of(packet(meeting))]
 
 
+def bold_words(pdf, page):
+    xml = poppler(pdf, "pdftohtml", "-xml", "-stdout", "-i", "-f", str(page), "-l", str(page), "-", "unused")
+    return "".join(re.findall(r"<b>(.*?)</b>", xml))
+
+
 def test_c13_the_second_packet_has_the_reason_and_the_marks_and_the_first_stays(meeting):
     values = UNDER_THE_ACT[OUT_OF_PURPOSE.code] | {"period_from": "R9.4.1", "period_to": "R10.3.31"}
     proposal = accepted_under_the_act(draft(OUT_OF_PURPOSE, **values))
@@ -73,7 +80,9 @@ def test_c13_the_second_packet_has_the_reason_and_the_marks_and_the_first_stays(
     for words in ("令和6年3月1日", "目的外利用の変更", "変更の時期：令和9年4月1日", f"変更の理由：{REASON}"):
         assert words in summary
     assert "記録票の内容からの変更箇所" in sheet
-    assert "と世帯" in sheet
+    bold = bold_words(packet(later), page=3)
+    assert "世帯" in bold
+    assert "特定するため" not in bold
     assert pages(adjourned(later))[1:] == [summary, sheet]
     assert pages(meeting) == first
 
@@ -85,12 +94,15 @@ def test_c13_the_second_packet_has_the_reason_and_the_marks_and_the_first_stays(
 
 def test_the_department_adds_to_the_paper_until_the_packet_is_settled(meeting, client):
     proposal = accepted_under_the_act(draft())
-    item = listed(meeting, proposal)
-    assert add_filing_papers(item, actor=SYSTEM) == []
+    clerk = person(Role.CLERK, proposal.department)
+    secretary = person(Role.SECRETARIAT)
+    item = put_on_agenda(meeting, proposal, kind=BlockKind.REPORT, actor=secretary)
+    assert [len(add_filing_papers(item, actor=secretary)) for _ in range(2)] == [1, 0]
+    assert Notice.objects.filter(user=clerk, text__contains="会議資料に補足する").count() == 1
     url = reverse("add_to_paper", args=[proposal.pk])
     client.force_login(person(Role.CLERK))
     assert client.post(url, {"addition": "他課の文", "lock": 0}).status_code in (403, 404)
-    client.force_login(person(Role.CLERK, proposal.department))
+    client.force_login(clerk)
     assert url in client.get(proposal.get_absolute_url()).text
     assert "株式会社NTTデータ" in client.get(url).text
     assert client.post(url, {"addition": "試行は済んでいる。", "lock": 0}).status_code == 303
@@ -102,7 +114,7 @@ def test_the_department_adds_to_the_paper_until_the_packet_is_settled(meeting, c
     assert "資料一式が確定している" in refusal
     assert "遅れた文" in refusal
     assert not is_outdated(made)
-    client.force_login(person(Role.SECRETARIAT))
+    client.force_login(secretary)
     assert client.post(url, {"addition": "遅れた文", "lock": 1}).status_code == 303
     assert is_outdated(made)
 

@@ -28,6 +28,7 @@ _BOUNDS = """
     assessments.AssessedWork.ended_on assessments.AssessedWork.unpublished_on assessments.Assessment.heard_from
     assessments.Assessment.heard_until councils.Amendment.effective_on councils.Appointment.starts_on
     councils.Appointment.ends_on councils.OfficeHolding.starts_on councils.OfficeHolding.ends_on
+    councils.Body.hears_activities_from
     councils.Term.starts_on file_register.PersonalFile.abolished_on file_register.PersonalFileVersion.held_from
     file_register.PublishedState.since organization.HandOver.on organization.OrganizationChange.on
     organization.Succession.on records.LinkageVersion.changed_on records.LinkageVersion.ends_on

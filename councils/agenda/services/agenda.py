@@ -9,6 +9,7 @@ from django.db.models import Max, QuerySet
 from django.utils import timezone
 
 from common.wareki import format_date
+from councils.agenda.activities import newer_report
 from councils.agenda.agenda import fullwidth
 from councils.agenda.candidates import REPORTS_ONLY, ROUTES, asked_too_late, standing, subject_of, waiting
 from councils.agenda.changes import outdated_fields
@@ -274,6 +275,9 @@ def refresh_agenda(meeting: Meeting, *, actor: Actor) -> Meeting:
             reason = "案件が取り下げられたため" if item.proposal_id else "案件の取りやめが取り消されたため"
             remove_agenda_item(item, reason=reason, actor=actor)
             continue
+        if name == "matter_keys":
+            _renew_activity_report(item, meeting, actor)
+            continue
         item.check_lock(item.lock)  # whoever has it open sees that it changed
         if name == "title":
             _retitle_paper(item, value, actor, "refresh_agenda")
@@ -387,6 +391,18 @@ def move_to_kind(item: AgendaItem, kind: str, *, actor: Actor, action: str, reas
     item.store_as(actor, action=action, reason=reason, block=block, position=_behind(block.items.all()))
     if not left.items.filter(is_removed=False).exists():
         remove_block(left, actor=actor)
+
+
+def _renew_activity_report(item: AgendaItem, meeting: Meeting, actor: Actor) -> None:
+    """The list is the paper that came with the item. Papers that were added to it later stay as they are."""
+    report = newer_report(item, meeting)
+    if report is None:
+        return
+    item.store_as(actor, action="refresh_agenda", matter_keys=report.keys)
+    paper = item.papers.order_by("pk").first()
+    if paper is not None and not paper.is_removed:
+        paper.check_lock(paper.lock)  # whoever has it open sees that it changed
+        paper.store_as(actor, action="refresh_agenda", text=report.text)
 
 
 def _retitle_paper(item: AgendaItem, title: str, actor: Actor, action: str) -> None:

@@ -12,20 +12,26 @@ from councils.models.meetings import WRITTEN
 from councils.models.minutes import LineKind
 from councils.models.votes import APPROVALS
 
+ABSENT = "欠席："
 _EXTENTS: dict[str, str] = {Extent.UNANIMOUS: "全員一致", Extent.MAJORITY: "賛成多数", Extent.MINORITY: "賛成少数"}
 
 
-def headings_of(meeting: Meeting) -> dict[str, str]:
+def headings_of(meeting: Meeting, *, names_absent: bool = False) -> dict[str, str]:
     """title, when, place, members, ward_side and observers as the 要録 prints them."""
     taking_part = meeting.attendances.replied() if meeting.is_written else meeting.attendances.filter(came=True)
     present = [row.member for row in taking_part.select_related("appointment__member")]
-    roster = [row.member for row in meeting.attendances.seated().select_related("appointment__member")]
+    seated = meeting.attendances.seated().select_related("appointment__member")
+    roster = [row.member for row in seated]
+    members = "、".join(f"{name}委員" for name in names_of(present, among=roster))
+    if meeting.is_written:
+        members += "（書面による回答）" if present else ""
+    elif names_absent and (absent := [row.member for row in seated if row.came is False]):
+        members += f"\n{ABSENT}" + "、".join(f"{name}委員" for name in names_of(absent, among=roster))
     return {
         "title": f"{meeting.numbering.translate(WIDE_DIGITS)}{meeting.body.name}会議要録",
         "when": _when(meeting) + ("（定足数に満たないため流会）" if meeting.lacked_quorum else ""),
         "place": meeting.place,
-        "members": "、".join(f"{name}委員" for name in names_of(present, among=roster))
-        + ("（書面による回答）" if meeting.is_written and present else ""),
+        "members": members.strip(),
         "ward_side": "、".join(ward_side_of(meeting)),
         "observers": "" if meeting.observers is None else f"{meeting.observers}名",
     }
@@ -104,17 +110,21 @@ def _name(line: Line) -> str:
 
 def _result(line: Line, outcome: Outcome, together: Sequence[Line], approval_word: str) -> str:
     phrase = outcome.phrase
-    if outcome.result in APPROVALS and approval_word not in phrase:
+    if line.item.point:
+        phrase = f"論点について、{phrase}"
+    elif outcome.result in APPROVALS and approval_word not in phrase:
         phrase += f"（{approval_word}）"
     others = [_name(other) for other in together if other is not line]
     parts = {
-        f"{_name(line)}の結果": f"論点について、{phrase}" if line.item.point else phrase,
         "採決": _vote(outcome.vote, others) if outcome.vote else "",
         "条件": outcome.conditions,
         "付帯意見": outcome.opinion,
         "反対の意見": outcome.dissent,
+        "案件": "報告済み" if line.item.point and outcome.moved_file else "",
     }
-    text = "\n".join(f"{label}：{words}" for label, words in parts.items() if words)
+    # The results of one vote stand together, so each names its item.
+    first = f"{_name(line)}：{phrase}" if others else phrase
+    text = "\n".join([first, *(f"{label}：{words}" for label, words in parts.items() if words)])
     return "\n".join(text.splitlines())
 
 

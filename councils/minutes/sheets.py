@@ -5,12 +5,14 @@ from collections.abc import Iterable, Mapping
 from typing import Any
 
 from django.utils.html import format_html_join
+from django.utils.safestring import SafeString
 
 from common.wareki import format_date
 from councils.agenda import sheets as agenda
 from councils.minutes import editions
 from councils.minutes.arrangement import arranged
 from councils.minutes.changes import following_headings
+from councils.minutes.drafting import ABSENT
 from councils.models import Minutes, Utterance
 from councils.models.minutes import HEADINGS
 from files import issued
@@ -70,8 +72,12 @@ def public_said(utterances: Iterable[Utterance]) -> list[dict[str, Any]]:
 
 
 def unbroken(attendees: str) -> str:
-    """The list as HTML whose lines break between the names only."""
-    return format_html_join("", '<span class="attendee">{}</span>', zip(_ATTENDEE.findall(attendees)))
+    """The list as HTML whose lines break between the names only, and before the absent members."""
+    spans = (
+        format_html_join("", '<span class="attendee">{}</span>', zip(_ATTENDEE.findall(line)))
+        for line in re.split(rf"\r?\n(?={ABSENT})", attendees)
+    )
+    return format_html_join(SafeString("<br>"), "{}", zip(spans))
 
 
 def context(values: Mapping[str, Any], layout: Mapping[str, Any], baseline: object = None) -> dict[str, Any]:

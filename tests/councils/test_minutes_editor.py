@@ -78,7 +78,7 @@ def test_a_transcript_is_sorted_under_its_items_once_and_doubts_hold_back_the_re
     rows = minutes.utterances.filter(is_removed=False)
     assert [(row.speaker, row.text[:3], str(row.item or "")[:2]) for row in rows] == [
         ("会長", "開会し", ""), ("", "諮問（", "条例"), ("委員", "質問で", "条例"), ("事務局", "お答え", "条例"),
-        ("", "諮問第", "条例"), ("", "報告（", "監査"), ("受託者", "補足し", "監査"), ("会長", "閉会し", "監査"),
+        ("", "原案ど", "条例"), ("", "報告（", "監査"), ("受託者", "補足し", "監査"), ("会長", "閉会し", "監査"),
     ]  # fmt: skip
     assert "「受託者」は、出席者にありません" in page
     assert "山田委員→委員" in page

@@ -65,8 +65,8 @@ def test_minutes_begin_with_what_the_meeting_knows(secretary, meeting):
     assert minutes.members.count("委員、") == 6
     heading, result, report, heard = [(one.speaker, one.text) for one in minutes.utterances.all()]
     assert (heading[0], heading[1].startswith("諮問（１）【諮問第８号】")) == ("", True)
-    assert result == ("", "諮問第８号の結果：原案通り承認")
-    assert (report, heard) == (("", "報告（１）監査について"), ("", "報告（１）の結果：報告（了承）"))
+    assert result == ("", "原案通り承認")
+    assert (report, heard) == (("", "報告（１）監査について"), ("", "報告（了承）"))
 
 
 def test_an_utterance_is_added_between_others_moved_on_edited_and_removed(secretary, meeting):

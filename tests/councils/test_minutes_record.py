@@ -19,10 +19,11 @@ from councils.minutes.services.utterances import add_utterance
 from councils.minutes.services.ward_side import name_ward_speakers
 from councils.models import Meeting, Minutes, Result, Utterance
 from councils.tasks import MinutesToWrite
+from dispatches.steps import AS_OFFERED, SUBMIT
 from history.facts import FactsChanged
 from history.writing import SYSTEM
 from organization.models import Role
-from tests.councils.minutes import settled
+from tests.councils.minutes import corrected, published_minutes, settled
 from tests.councils.sittings import adjourned, sitting, told
 from tests.councils.test_minutes_editor import opened, save
 from tests.organization.factories import person
@@ -78,10 +79,11 @@ def test_the_published_minutes_have_the_real_explainer_the_late_member_and_the_c
     assert "出席者にない発言者：収納係長" in page.text
     assert "出席者にな" not in write(client, minutes, attending=["収納係長"]).text
     late = meeting.attendances.last()
+    assert minutes.members.endswith(f"\n欠席：{late}")
     record_presence(late, came=True, stretches=[(time(10, 30), None)], actor=SYSTEM)
     minutes.refresh_from_db()
-    assert str(late) in sheets.values(minutes)["members"]
-    assert str(late) in opened(client, minutes)["members"]
+    assert sheets.values(minutes)["members"].endswith(f"、{late}")
+    assert opened(client, minutes)["members"].endswith(f"、{late}")
     remark = minutes.utterances.get(speaker="委員")
     write(client, minutes, **{f"text-{remark.pk}": "三年で消しますか。", "then": "send"})
     write(client, minutes, then="settle")
@@ -117,8 +119,8 @@ def test_items_that_are_voted_on_together_keep_their_own_explainers_and_question
         ("収納課長", "――― 説明 ―――"),
         ("委員", "誰が見ますか。"),
         ("収納課長", "職員に限ります。"),
-        ("", "諮問第１号の結果：原案どおり承認／採決：挙手（諮問第２号と一括）、賛成５名、反対１名"),
-        ("", "諮問第２号の結果：原案どおり承認／採決：挙手（諮問第１号と一括）、賛成５名、反対１名"),
+        ("", "諮問第１号：原案どおり承認／採決：挙手（諮問第２号と一括）、賛成５名、反対１名"),
+        ("", "諮問第２号：原案どおり承認／採決：挙手（諮問第１号と一括）、賛成５名、反対１名"),
     ]
 
 
@@ -146,7 +148,7 @@ def test_a_draft_follows_the_results_and_prints_as_a_draft_until_it_is_settled(m
     add_utterance(minutes, speaker="委員", text="賛成です。", item=item, actor=SYSTEM)
     for result in (Result.APPROVED, Result.REJECTED, Result.APPROVED):
         outcome = record_outcome(item, result=result, actor=SYSTEM)
-        assert printed(minutes)[2:] == [("委員", "賛成です。"), ("", f"諮問第２号の結果：{result.label}")]
+        assert printed(minutes)[2:] == [("委員", "賛成です。"), ("", result.label)]
         refresh_minutes(minutes, actor=SYSTEM)
         undo_outcome(outcome, reason="誤り", actor=SYSTEM)
         assert printed(refresh_minutes(minutes, actor=SYSTEM))[2:] == [("委員", "賛成です。")]
@@ -154,16 +156,16 @@ def test_a_draft_follows_the_results_and_prints_as_a_draft_until_it_is_settled(m
     assert sheets.values(minutes)["title"] == f"{minutes.title}（案）"
     minutes = settled(minutes)
     assert sheets.values(minutes)["title"] == minutes.title
-    assert printed(minutes)[-1] == ("", "諮問第２号の結果：条件付承認／条件：報告すること。")
+    assert printed(minutes)[-1] == ("", "条件付承認／条件：報告すること。")
 
 
 def test_the_result_of_a_point_speaks_of_the_point(meeting):
     item = meeting.items.last().store_as(SYSTEM, action="edit_agenda_item", point="保存期間は妥当か。")
     outcome = record_outcome(item, result=Result.APPROVED, actor=SYSTEM)
-    outcome.store_as(SYSTEM, action="record_outcome", opinion="周知に努めること。")
+    outcome.store_as(SYSTEM, action="record_outcome", opinion="周知に努めること。", moved_file=True)
     heading, result = printed(begin_minutes(meeting, actor=SYSTEM))[1:]
-    assert heading[1].endswith("論点について／諮問事項（論点）：保存期間は妥当か。")
-    assert result[1] == "諮問第２号の結果：論点について、原案どおり承認／付帯意見：周知に努めること。"
+    assert heading[1].endswith(f"{item.asked_title}／諮問事項（論点）：保存期間は妥当か。")
+    assert result[1] == f"論点について、{outcome.phrase}／付帯意見：周知に努めること。／案件：報告済み"
 
 
 def test_a_later_explainer_changes_neither_settled_nor_published_minutes(meeting):
@@ -201,13 +203,13 @@ def test_a_draft_of_an_earlier_release_stays_until_somebody_replaces_its_invente
         row = Utterance(minutes=minutes, position=position, speaker=speaker, text=text, item=item)
         row.save_as(SYSTEM, action="begin_minutes")
     page = write(client, minutes, **{"said-closing": "（会長）閉会します。"})
-    assert "自動で作成した説明者" in page.text
+    assert ("自動で作成した説明者" in page.text, "欠席：" in page.text) == (True, False)
     assert (printed(minutes), minutes_changes(minutes)) == ([*drafted, ("会長", "閉会します。")], [])
     undo_outcome(outcome, reason="誤り", actor=SYSTEM)
     record_outcome(item, result=Result.REJECTED, actor=SYSTEM)
     assert minutes_changes(minutes)
     assert printed(refresh_minutes(minutes, actor=SYSTEM)) == [
-        ("", FIRST), ("", "諮問第１号の結果：不承認"), ("", SECOND), ("会長", "閉会します。"),
+        ("", FIRST), ("", "不承認"), ("", SECOND), ("会長", "閉会します。"),
     ]  # fmt: skip
 
 
@@ -226,7 +228,14 @@ def test_the_headings_follow_the_meeting_until_they_are_typed_or_settled(client,
     record_presence(late, came=False, actor=SYSTEM)
     Meeting.objects.get(pk=meeting.pk).store_as(SYSTEM, action="edit_meeting", place="別館", observers=2)
     minutes = settled(minutes)
-    assert (str(late) in minutes.members, minutes.place, minutes.observers) == (False, "別館", "なし")
+    assert (f"欠席：{late}" in minutes.members, minutes.place, minutes.observers) == (True, "別館", "なし")
     record_presence(late, came=True, actor=SYSTEM)
-    assert str(late) not in sheets.values(minutes)["members"]
+    assert f"欠席：{late}" in sheets.values(minutes)["members"]
     assert len(minutes_changes(minutes)) == 1
+
+
+def test_the_page_of_publication_leads_a_correction_to_its_own_page(client, meeting):
+    minutes = corrected(published_minutes(meeting))
+    url = reverse("confirm_publication", args=[minutes.pk])
+    places = {client.get(url)["Location"], client.post(url, {SUBMIT: AS_OFFERED})["Location"]}
+    assert places == {reverse("republish_minutes", args=[minutes.pk])}

@@ -2,6 +2,9 @@
 
 from typing import Any
 
+from django.http import HttpRequest, HttpResponse
+
+from common.views import go_to
 from councils.minutes.services import minutes as services
 from councils.minutes.views.minutes import MinutesFormView
 from dispatches.views.mixins import IssueMixin
@@ -14,6 +17,16 @@ class ConfirmPublicationView(IssueMixin, MinutesFormView):
     heading = "会議要録の公開"
     submit_label = "公開"
     success_message = "会議要録を公開しました。"
+
+    def get(self, request: HttpRequest, *args: Any, **kwargs: Any) -> HttpResponse:
+        return self._to_correction() or super().get(request, *args, **kwargs)
+
+    def post(self, request: HttpRequest, *args: Any, **kwargs: Any) -> HttpResponse:
+        return self._to_correction() or super().post(request, *args, **kwargs)
+
+    def _to_correction(self) -> HttpResponse | None:
+        """A correction is approved and published with its note, which only its own page asks for."""
+        return go_to(self.request, "republish_minutes", pk=self.object.pk) if self.object.is_being_corrected else None
 
     def page_context(self, form: Any) -> dict[str, Any]:
         return {"fragment": self.standing.kind.page(self.object, {})}

@@ -26,7 +26,7 @@ CASE = Fields(
     says={"fiscal_year": "令和6年度", "serial": "年度第1号", "received_on": "6月3日", "transferred_on": "6月5日"},
     left_out={
         INTERNAL: "requester requester_kind is_resident intake is_exchange_record term_entered_on due_on "
-        "request_fee fee_waived waiver_reason fee_paid_on is_notice_unsent",
+        "request_fee fee_waived waiver_reason fee_paid_on told_cost is_notice_unsent",
         OTHER_PAPER: "disclosed_on disclosure wished_method wished_on extension_days extension_reason rest_by "
         "mass_reason",
         NOT_ASKED: "information",

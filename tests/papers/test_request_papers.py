@@ -57,7 +57,7 @@ def build():
 
 _rows, rows = shared(build)
 
-WISHING_CASE = CASE.but(says={"wished_method": "ご希望（写しの交付", "wished_on": "7月10日"})
+WISHING_CASE = CASE.but(says={"wished_method": "ご希望の「写しの交付", "wished_on": "7月10日"})
 REMEDY_CASE = CASE.but(shown="information")
 OLD_CASE = CASE.but(says={"fiscal_year": "令和4年度"}, left_out={NOT_ASKED: "transferred_from transferred_on"})
 WITH_ABSENT_PART = OUTCOME.but(shown="absent_part absent_reason")

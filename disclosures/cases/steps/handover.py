@@ -16,7 +16,7 @@ from disclosures.execution.plans import REVIEW_AFTER, Plan, Stage
 from disclosures.execution.services.executing import CONTESTED, earliest, why_not_executable
 from disclosures.kinds import RequestKind
 from disclosures.models import AT_THE_COUNTER, Appeal, Execution, Method, PaymentKind
-from web.steps import Button, Link, Step, current
+from web.steps import Button, Link, Step
 
 _TITLE = "開示の実施"
 _RULED_TITLE = f"裁決に基づく{_TITLE}"
@@ -83,10 +83,10 @@ def _finished(title: str, row: Execution) -> Step:
 
 def with_copies_in_sending(steps: list[Step]) -> list[Step]:
     """Offer the originals within the handing over. Copies that are made on paper need no step of their own."""
-    present = current(steps)
+    present = next((step for step in steps if step.code in (StepCode.SEND, StepCode.EXECUTE) and step.button), None)
     copies = next((step for step in steps if step.code == StepCode.ORIGINALS), None)
     steps = [step for step in steps if step is not copies]
-    if not (present and present.code in (StepCode.SEND, StepCode.EXECUTE) and copies and copies.button):
+    if not (present and copies and copies.button):
         return steps
     if present.code == StepCode.SEND:
         links = [Link(copies.button.label, copies.button.url), *copies.links, *present.links]

@@ -60,7 +60,7 @@ def build(identities: Collection[int]) -> Iterable[Document]:
         lines.append(Line("論点", item.point))
         if outcome is not None and not outcome.is_undone:
             lines += [
-                Line("結果", f"{outcome.get_result_display()}　{outcome.phrase}"),
+                Line("結果", f"{outcome.label}　{outcome.phrase}"),
                 Line("付された条件", outcome.conditions),
                 Line("付帯意見", outcome.opinion),
                 Line("反対の意見", outcome.dissent),
@@ -82,7 +82,7 @@ def present(user: User, identities: Collection[int], versions: Collection[int], 
             number=str(item.consultation or ""),
             department=f"{item.meeting}　{item.presenter}",
             state="in_force" if settled else "scheduled",
-            state_words=outcome.get_result_display() if outcome is not None and settled else "未審議",
+            state_words=outcome.label if outcome is not None and settled else "未審議",
         )
     return (found if rules.may(user, "view_agenda") else {}), {}
 

@@ -12,7 +12,7 @@ from common.validators import reason_text
 from common.wareki import format_date
 from councils.agenda import matters
 from councils.agenda.agenda import Part
-from councils.agenda.lawful import consults_on_files, grounds_for
+from councils.agenda.lawful import POINT_GROUNDS, consults_on_files, grounds_for
 from councils.agenda.ordering import Order, block_moved, item_moved, parse, placed
 from councils.meetings.forms.meetings import count_field
 from councils.models import AgendaItem, Amendment, BlockKind, Meeting, Subject
@@ -184,6 +184,13 @@ class PointForm(StepForm):
         help_text="専門的な知見が特に必要な論点を、諮問書に記載します（法第129条）。案件の可否は、諮問しません。",
         error_messages={"required": "意見を聴く論点を入力してください。案件の可否は、諮問できません。"},
     )
+    ground = forms.ChoiceField(
+        label="諮問の根拠",
+        choices=[(words, words) for words in POINT_GROUNDS],
+        widget=forms.RadioSelect(attrs={"class": "boxes-v"}),
+        required=False,
+    )
+    optional_notes = {"ground": "諮問書の発出までに選択"}
 
 
 def _ground_field(item: AgendaItem) -> forms.ChoiceField:

@@ -26,6 +26,7 @@ GROUNDS = {
     Subject.ASSESSMENT: "特定個人情報保護評価の第三者点検（特定個人情報保護評価に関する規則第7条第4項）",
 }
 POINT_GROUND = f"個人情報の適正な取扱いの確保（{CITATION}）"
+POINT_GROUNDS = [POINT_GROUND, GROUNDS[Subject.AUDIT], GROUNDS[Subject.FREE]]
 APPEAL_GROUND = "審査請求（個人情報の保護に関する法律第105条第3項において準用する同条第1項）"
 # What a title says that names a single case of a kind.
 _CASES = ("電子計算組織の結合", "電算結合", "外部委託", "目的外利用", "外部提供")
@@ -73,7 +74,7 @@ def lacks_ground(item: AgendaItem) -> bool:
 def grounds_for(item: AgendaItem) -> list[str]:
     """Return the grounds from which one is chosen. A point is neither an appeal nor a third-party review."""
     if item.point:
-        return [POINT_GROUND, GROUNDS[Subject.AUDIT], GROUNDS[Subject.FREE]]
+        return POINT_GROUNDS
     return grounds_of(item.meeting.body)
 
 

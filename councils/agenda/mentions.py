@@ -47,6 +47,7 @@ def register_mentions() -> None:
     mentions.register(on_agendas)
     mentions.register(owed)
     mentions.register(way_to_similar)
+    mentions.register_note(on_proposal)
     mentions.register_for_records(on_record)
 
 
@@ -70,6 +71,13 @@ def on_agendas(user: User, proposal: Proposal) -> SafeString:
     return render_to_string("councils/_mentions.html", context)
 
 
+def on_proposal(user: User, proposal: Proposal) -> SafeString:
+    """Show its points and the council's opinions where they cannot be missed."""
+    if proposal.status in _BEFORE or not rules.may(user, "view_agenda"):
+        return mark_safe("")
+    return _notes(Q(proposal=proposal), proposal.pk)
+
+
 def on_record(user: User, record: RecordVersion) -> SafeString:
     """Show the points and opinions on this version and on those before it, which its sheet cannot tell."""
     if not (record.has_effect or record.is_change) or not rules.may(user, "view_agenda"):
@@ -78,11 +86,15 @@ def on_record(user: User, record: RecordVersion) -> SafeString:
     if record.is_change:
         earlier = timeline_of(record).versions(record).filter(pk__lt=record.pk)
         of_record |= Q(proposal__in=earlier.values("proposal"))
+    return _notes(of_record, record.proposal_id)
+
+
+def _notes(condition: Q, proposal_key: int) -> SafeString:
     has_opinion = Q(outcome__is_undone=False, outcome__opinion__gt="")
-    found = _mentions(AgendaItem.objects.filter(of_record, ~Q(point="") | has_opinion))
+    found = _mentions(AgendaItem.objects.filter(condition, ~Q(point="") | has_opinion))
     if not found:
         return mark_safe("")
-    return render_to_string("councils/_record_mentions.html", {"mentions": found, "record": record})
+    return render_to_string("councils/_record_mentions.html", {"mentions": found, "proposal_key": proposal_key})
 
 
 def _mentions(rows: QuerySet[AgendaItem]) -> list[ItemMention]:

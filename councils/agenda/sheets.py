@@ -79,7 +79,7 @@ def _item(line: Line) -> dict[str, Any]:
         "key": line.item.pk,
         "number": line.number,
         "mark": line.consultation_mark,
-        "title": f"{line.item.title}（報告および論点の諮問）" if line.item.point else line.item.title,
+        "title": line.item.asked_title,
         "presenter": line.item.presenter,
         "papers": [
             fullwidth(paper.number) + (f"－{fullwidth(paper.branch)}" if paper.branch else "") for paper in line.papers

@@ -121,7 +121,8 @@ class CreateFollowupView(MeetingFormView):
         if self.opinion is not None:
             departments = departments_of(self.opinion.item)
             department = departments[0] if len(departments) == 1 else None
-            return {"task": self.opinion.conditions, "department": department}
+            task = "\n".join(filter(None, [self.opinion.conditions, self.opinion.opinion]))
+            return {"task": task, "department": department}
         return {"passage": self.utterance.text} if self.utterance else {}
 
     def perform(self, form: Any) -> Any:

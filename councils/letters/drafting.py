@@ -122,12 +122,10 @@ def _opinion_words(letter: CouncilLetter, item: AgendaItem) -> dict[str, str]:
         asked_on = min([request.paper_day, *corrected.values_list("paper_day", flat=True)])
         events.append(f"{format_date(asked_on)}　諮問")
         # The 諮問書 is never published. What was drafted before a PDF took its place was never asked.
-        if request.upload_id is None and request.question != request.title:
+        if request.upload_id is None and request.question != request.title and not item.point:
             events.append(f"諮問事項：{_with_plain_breaks(request.question)}")
-    if item.point and (request is None or request.upload_id):
-        events.append(f"諮問事項：{_with_plain_breaks(item.point)}")
     for heard in queries.items_of(letter.consultation).filter(outcome__is_undone=False):
-        result = heard.outcome.get_result_display()
+        result = heard.outcome.label
         if heard.meeting.lacked_quorum and heard != item:
             result = "流会"
         events.append(f"{format_date(heard.outcome.decided_on)}　{heard.meeting}（{result}）")
@@ -138,7 +136,11 @@ def _conclusion(letter: CouncilLetter, outcome: Outcome) -> str:
     """The words for the minutes follow the layout's sentence, unless they only name the result."""
     layout = sheets.layout_for(sheets.get(letter.sheet_code), letter, today=letter.paper_day)
     sentence = str(layout.wording["phrases"][outcome.result])
-    if outcome.phrase == outcome.get_result_display():
+    if outcome.item.point:
+        request = issued_request(letter.consultation_id)
+        question = request.question if request and not request.upload_id else outcome.item.point
+        sentence = f"諮問事項：{_with_plain_breaks(question)}\nこの点については、{outcome.label}ものと認めます。"
+    if outcome.phrase == outcome.label:
         return sentence
     return f"{sentence}\n{outcome.phrase}"
 

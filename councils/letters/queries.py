@@ -75,8 +75,12 @@ def replaced() -> QuerySet[CouncilLetter]:
 
 
 def with_conditions() -> QuerySet[CouncilLetter]:
-    """Return the opinions in force whose conditions can become a 要対応事項."""
-    return CouncilLetter.objects.in_force().filter(_is_up_to_date(), kind=LetterKind.OPINION).exclude(conditions="")
+    """Return the opinions in force whose conditions or 付帯意見 can become a 要対応事項."""
+    return (
+        CouncilLetter.objects.in_force()
+        .filter(_is_up_to_date(), kind=LetterKind.OPINION)
+        .exclude(conditions="", opinion="")
+    )
 
 
 def closed_items() -> QuerySet[AgendaItem]:

@@ -174,7 +174,7 @@ class AgendaItem(CountedSaves, OfMeeting, TrackedModel):
         """Return the subject of its letters and its result, which for a point is not the proposal itself."""
         if not self.point:
             return self.title
-        return f"{self.title.removesuffix('について')[:280]}に係る論点について"
+        return f"{self.title.removesuffix('について')[:280]}の論点について"
 
     @property
     def presenter_names(self) -> list[str]:

@@ -38,6 +38,21 @@ class Result(models.TextChoices):
     REPORTED = "reported", "報告（了承）"
 
 
+# A point has no 原案 to approve, so its results have other words.
+POINT_WORDS: dict[str, str] = {
+    Result.APPROVED: "差し支えない",
+    Result.BY_MAJORITY: "賛成多数で差し支えない",
+    Result.CONDITIONAL: "条件を付して差し支えない",
+    Result.REJECTED: "適当でない",
+}
+
+
+def result_label(item: AgendaItem, result: str) -> str:
+    if item.point and result in POINT_WORDS:
+        return POINT_WORDS[result]
+    return str(Result(result).label)
+
+
 # The 諮問 is over, and its file with it.
 APPROVALS = [Result.APPROVED, Result.BY_MAJORITY, Result.CONDITIONAL]
 # These settle nothing, so they need no quorum.
@@ -160,9 +175,13 @@ class Outcome(OfMeeting, TrackedModel):
         return self.phrase
 
     @property
+    def label(self) -> str:
+        return result_label(self.item, self.result)
+
+    @property
     def result_words(self) -> str:
         """The result, with its phrase where that differs."""
-        result = self.get_result_display()
+        result = self.label
         words = result if self.phrase == result else f"{result}（{self.phrase}）"
         if self.item.point:
             return f"論点について、{words}"

@@ -117,9 +117,9 @@ class AddPaperForm(WardForm):
         super().__init__(*args, **kwargs)
         self.fields["item"].queryset = meeting.items.filter(is_removed=False)
         today = timezone.localdate()
-        audits = matters.unreplaced(AuditPaper.objects.as_of(today)).select_related("file")
+        audits = matters.unreplaced(AuditPaper.objects.issued()).select_related("file")
         self.fields["audit_paper"].queryset = audits.order_by("-issued_on", "-pk")
-        reports = Statement.objects.as_of(today).filter(kind=StatementKind.COUNCIL_REPORT)
+        reports = Statement.objects.issued().filter(kind=StatementKind.COUNCIL_REPORT)
         self.fields["report"].queryset = (
             matters.unreplaced(reports).select_related("file").order_by("-issued_on", "-pk")
         )

@@ -95,11 +95,15 @@ def _sections(meeting: Meeting, run: _Run) -> list[Section]:
     run.clean_files = clean_keys(present_uploads(with_uploads(papers)))
     run.marked = _marked(papers)
     remaining = remaining_records(meeting, papers, run.today)
-    sections += [_section(paper, run, remaining.after_paper.get(paper.pk, [])) for paper in papers]
+    bound = [(paper.item, _section(paper, run, remaining.after_paper.get(paper.pk, []))) for paper in papers]
     for name, line, records in remaining.alone:
         parts = _records(records, line.item, run)
-        sections.append(Section(f"{name}　記録票　{line.item.title}", parts, f"{name}記録票"))
-    return sections
+        bound.append((line.item, Section(f"{name}　記録票　{line.item.title}", parts, f"{name}記録票")))
+    # A meeting that was prepared before papers were made from proposals keeps the order of its 資料番号.
+    if run.marked or any(item.point for item, _ in bound):
+        places = list(meeting.items.values_list("pk", flat=True))
+        bound.sort(key=lambda pair: places.index(pair[0].pk))
+    return sections + [section for _, section in bound]
 
 
 def print_paper(paper: MeetingPaper, today: date, allow_missing: bool) -> bytes:

@@ -209,7 +209,10 @@ def without_paper(parts: Sequence[Part]) -> Iterator[Obstacle]:
             yield Obstacle(words, reverse("meeting_papers", args=[item.meeting_id]), is_advice=True)
         elif not line.papers:
             page = reverse("add_meeting_paper", args=[item.meeting_id])
-            yield Obstacle(f"資料がありません：{item.title}", f"{page}?item={item.pk}", action="add_meeting_paper")
+            words = f"資料がありません：{item.title}"
+            if item.incident_id:
+                words += "（事故の担当者が発出した「審議会への報告」を添付します）"
+            yield Obstacle(words, f"{page}?item={item.pk}", action="add_meeting_paper")
 
 
 def unfinished_papers(papers: Sequence[MeetingPaper]) -> Iterator[Obstacle]:

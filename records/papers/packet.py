@@ -192,6 +192,16 @@ def _omission(omitted: Iterable[tuple[str, Attachment]]) -> _Own:
     return _Own("同一のため省略", render_to_string("records/_sheet_omitted.html", context), {}, "省略-")
 
 
+def _baseline(record: RecordVersion) -> Mapping[str, Any] | None:
+    """A change's period begins on the day of the change, which is not itself something that was changed."""
+    before = baseline_of(record)
+    if before is None:
+        return None
+    now = sheets.get(kind_of(record).sheet_code).values(record)
+    starts = [name for name in ("period_from", "continues_from") if getattr(record, name, None) and before.get(name)]
+    return {**before, **{name: now[name] for name in starts}}
+
+
 def _record(record: RecordVersion, today: date, prefix: str, marks_changes: bool) -> _Own:
     sheet = sheets.get(kind_of(record).sheet_code)
     if sheet.complete is not None:
@@ -199,6 +209,6 @@ def _record(record: RecordVersion, today: date, prefix: str, marks_changes: bool
     layout = sheets.layout_for(sheet, record, today=today)
     # What is laid before the council prints as it was then.
     mark = sheet.standing(record, today) if record.status == Status.WITHDRAWN else ""
-    baseline = baseline_of(record) if marks_changes and not record.is_end else None
+    baseline = _baseline(record) if marks_changes and not record.is_end else None
     fragment = sheets.render_fragment(sheet, sheet.values(record), layout, baseline, standing=mark)
     return _Own(f"{sheet.title}　{record}", fragment, {}, prefix)

@@ -16,12 +16,22 @@ Mention = Callable[[User, Proposal], SafeString]
 RecordMention = Callable[[User, RecordVersion], SafeString]
 
 _MENTIONS: dict[str, Mention] = {}
+_NOTES: dict[str, Mention] = {}
 _RECORD_MENTIONS: dict[str, RecordMention] = {}
 
 
 def register(mention: Mention) -> None:
     """Make a mention known; the same one registered again replaces itself."""
     _MENTIONS[f"{mention.__module__}.{mention.__qualname__}"] = mention
+
+
+def register_note(mention: Mention) -> None:
+    """Make known a note for the top of a proposal's page."""
+    _NOTES[f"{mention.__module__}.{mention.__qualname__}"] = mention
+
+
+def notes(user: User, proposal: Proposal) -> list[SafeString]:
+    return [mention(user, proposal) for mention in _NOTES.values()]
 
 
 def register_for_records(mention: RecordMention) -> None:

@@ -21,10 +21,11 @@ from notices.models import Notice
 from organization.models import Role
 from records.register.services.amending import revise_record
 from records.sheets.kinds import OUT_OF_PURPOSE
+from records.states import Status
 from tests.councils.sittings import adjourned, sitting
 from tests.organization.factories import person
 from tests.printing.papers import pages_of, poppler
-from tests.records.factories import UNDER_THE_ACT, accepted_under_the_act, draft, edited, the_record, token
+from tests.records.factories import UNDER_THE_ACT, accepted_under_the_act, carry_on, draft, edited, the_record, token
 from tests.records.paper_factories import paper_draft
 from tests.seeds import seed_layouts
 from tests.wards import shared
@@ -117,6 +118,16 @@ def test_the_department_adds_to_the_paper_until_the_packet_is_settled(meeting, c
     client.force_login(secretary)
     assert client.post(url, {"addition": "遅れた文", "lock": 1}).status_code == 303
     assert is_outdated(made)
+
+
+def test_the_day_of_a_change_is_not_marked_as_changed(meeting):
+    proposal = accepted_under_the_act(draft(OUT_OF_PURPOSE, **UNDER_THE_ACT[OUT_OF_PURPOSE.code]))
+    record = the_record(carry_on(proposal, Status.REPORTED))
+    clerk = person(Role.CLERK, proposal.department)
+    change = revise_record(record, title="変更", reason=REASON, token=token(), actor=clerk, starts_on=date(2024, 2, 1))
+    edited(the_record(change), purpose="調査の対象者と世帯を特定するため")
+    listed(meeting, accepted_under_the_act(change))
+    assert bold_words(packet(meeting), page=3) == "と世帯"
 
 
 def test_the_paper_follows_the_title_of_its_item(meeting):

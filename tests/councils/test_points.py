@@ -15,6 +15,12 @@ from councils.agenda.services.points import choose_ground, consult_on_point, wit
 from councils.letters import queries
 from councils.meetings.services.outcomes import carry_over, settle_items, undo_outcome
 from councils.models import AgendaItem, BlockKind, Consultation, CouncilLetter, LetterKind, Method, Result
+from councils.papers.enclosures import send_enclosures
+from councils.papers.filings import add_filing_papers
+from councils.papers.packet import print_packet
+from councils.papers.services import add_paper, distribute
+from dispatches.models import Dispatch
+from dispatches.services.afterwards import revoke_sending
 from history.errors import DomainError
 from history.writing import SYSTEM
 from notices.models import Notice
@@ -24,6 +30,7 @@ from records.models import Proposal
 from records.proposals.services.undoing import undo_decision
 from records.states import Status
 from tests.councils import letters
+from tests.councils.packets import outline_of
 from tests.councils.sittings import adjourned, sitting, told
 from tests.organization.factories import person
 from tests.printing.papers import pages_of
@@ -86,7 +93,7 @@ def test_c3_a_point_is_asked_and_answered_with_an_opinion_under_one_item(item, c
     assert " checked" not in client.get(url).text
     assert client.post(url, {"ground": POINT_GROUND}).status_code == 303
     request = printed(letters.issued(CouncilLetter.objects.get()))
-    for words in ("区長", "会長", "収納課の案件に係る論点について", f"諮問事項{POINT}", POINT_GROUND):
+    for words in ("区長", "会長", "収納課の案件の論点について", f"諮問事項{POINT}", POINT_GROUND):
         assert words in request
     assert "制度の在り方" not in request
 
@@ -94,9 +101,18 @@ def test_c3_a_point_is_asked_and_answered_with_an_opinion_under_one_item(item, c
     assert client.post(reverse("run_meeting", args=[item.meeting_id]), result).status_code == 303
     opinion = letters.issued(letters.drafted(item))
     answer = printed(opinion)
-    for words in ("諮問第１号", "に係る論点について（答申）", "原案どおり承認", f"付帯意見{OPINION}", POINT):
+    for words in (
+        "諮問第１号",
+        "の論点について（答申）",
+        f"{POINT}この点については、差し支えない",
+        f"付帯意見{OPINION}",
+        POINT,
+    ):
         assert words in answer
     assert "条件" not in answer
+    assert "原案" not in answer
+    follow_up = reverse("create_followup", args=[item.meeting_id], query={"opinion": opinion.pk})
+    assert client.get(follow_up).context["form"]["task"].value() == OPINION
     assert Notice.objects.filter(user=clerk, text__contains=OPINION).exists()
 
     record = the_record(item.proposal)
@@ -104,7 +120,7 @@ def test_c3_a_point_is_asked_and_answered_with_an_opinion_under_one_item(item, c
     client.force_login(clerk)
     for row in (item.proposal, record):
         page = client.get(row.get_absolute_url()).text
-        for words in ("諮問第1号", POINT, "論点について、原案どおり承認", OPINION, opinion.get_absolute_url()):
+        for words in ("諮問第1号", POINT, "論点について、差し支えない", OPINION, opinion.get_absolute_url()):
             assert words in page
     assert (record.council_date.start, record.consultation_number) == (HELD_ON, "1")
 
@@ -170,6 +186,22 @@ def test_a_point_can_be_reworded_and_withdrawn_until_its_letter_is_issued(item):
     item = withdraw_point(item, reason="誤りのため", actor=SYSTEM)
     assert [part.block.kind for part in agenda.read(item.meeting)] == [BlockKind.REPORT]
     assert not Consultation.objects.exists()
+
+
+def test_the_letter_follows_its_paper_in_the_packet_and_is_sent_with_it(item):
+    add_filing_papers(item, actor=SYSTEM)
+    add_paper(told(item.meeting), title="別の資料", text="本文", is_ready=True, actor=SYSTEM)
+    consult_on_point(item, point=POINT, ground=POINT_GROUND, actor=SYSTEM)
+    letter = letters.issued(CouncilLetter.objects.get())
+    today = timezone.localdate()
+    content = print_packet(item.meeting, today, False)
+    assert [title[:3] for title, _ in outline_of(content)[1:]] == ["資料２", "資料１", "資料３"]
+    dispatch = Dispatch.objects.get(kind=letter.PAPER_KIND)
+    if dispatch.sent_on:
+        revoke_sending(dispatch, reason="誤りのため", on=today, actor=SYSTEM)
+    send_enclosures(distribute(item.meeting, content, actor=SYSTEM), on=today)
+    dispatch.refresh_from_db()
+    assert dispatch.sent_on == today
 
 
 def test_only_a_filing_has_a_point_and_none_is_asked_without_one(item):

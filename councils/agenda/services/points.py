@@ -22,7 +22,7 @@ from records.proposals.services.telling import tell_department
 
 
 @transaction.atomic
-def consult_on_point(item: AgendaItem, *, point: str, actor: Actor) -> AgendaItem:
+def consult_on_point(item: AgendaItem, *, point: str, actor: Actor, ground: str = "") -> AgendaItem:
     """Make the item a numbered 諮問 with a draft of its 諮問書, or reword its point. Raises DomainError."""
     action = "consult_on_point"
     item = _locked_open_item(item, actor, action)
@@ -32,11 +32,13 @@ def consult_on_point(item: AgendaItem, *, point: str, actor: Actor) -> AgendaIte
         raise ValidationError({"point": "意見を聴く論点を入力してください。案件の可否は、諮問できません。"})
     if item.point:
         item.store_as(actor, action=action, point=point.strip())
+        if ground:
+            choose_ground(item, ground=ground, actor=actor)
         _refresh_draft(item, actor)
         return item
     item.point = point.strip()
     move_to_kind(item, BlockKind.CONSULTATION, actor=actor, action=action)
-    consultation = give_number(item, actor=actor)
+    consultation = give_number(item, ground=ground, actor=actor)
     if not obstacles.to_drafting(item, LetterKind.CONSULTATION):
         organ = drafting.proposed_organ(item)
         drafts.draft_council_letter(

@@ -25,7 +25,8 @@ class ConsultOnPointView(ItemStepView):
         self.submit_label = "保存" if self.object.point else "諮問に追加"
 
     def get_initial(self) -> dict[str, object]:
-        return {"point": self.object.point}
+        consultation = self.object.consultation
+        return {"point": self.object.point, "ground": consultation.ground if consultation else ""}
 
     def get_explanation(self) -> str:
         return points.obstacle_to_point(self.object) or f"案件「{self.object}」は、同じ議題で報告します。"

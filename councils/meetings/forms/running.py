@@ -11,7 +11,7 @@ from councils.agenda.agenda import Part
 from councils.meetings.forms.meetings import count_field
 from councils.meetings.quorum import clock_of
 from councils.models import BlockKind, Extent, Meeting, Method, OutcomePhrase, Result
-from councils.models.votes import FITTING
+from councils.models.votes import FITTING, POINT_WORDS
 from web.forms import text_box
 
 _CONTINUED = "継続審議（持越し）"
@@ -99,7 +99,7 @@ class SettleForm(ItemsForm):
         fitting = [result for result in Result if any(result in FITTING[kind] for kind in kinds)]
         self.fields["result"].choices = [
             ("", "選択してください"),
-            *((one.value, _CONTINUED if one == Result.CONTINUED else one.label) for one in fitting),
+            *((one.value, self._label(one)) for one in fitting),
         ]
         self.has_votes = any(kind != BlockKind.REPORT for kind in kinds) or self._has_typed_vote()
         self._list_results_by_kind(fitting)
@@ -118,6 +118,17 @@ class SettleForm(ItemsForm):
             raise forms.ValidationError("採決の方法を選択してください。採決をしなかったときは「採決なし」です。")
         return method or Method.NONE
 
+    def _label(self, result: Result) -> str:
+        """Where points and other 諮問 are both open, a choice has the words of both."""
+        if result == Result.CONTINUED:
+            return _CONTINUED
+        asked = [line.item for line in self.lines.values() if line.item.block.kind != BlockKind.REPORT]
+        if result not in POINT_WORDS or not any(item.point for item in asked):
+            return str(result.label)
+        if all(item.point for item in asked):
+            return POINT_WORDS[result]
+        return f"{result.label}（論点は、{POINT_WORDS[result]}）"
+
     def _has_typed_vote(self) -> bool:
         """A refused form keeps every field that was filled in."""
         return any(self.data.get(name) for name in ("extent", "in_favour", "against", "dissent"))
@@ -128,7 +139,7 @@ class SettleForm(ItemsForm):
             both = [Result.REPORTED, Result.CONTINUED, Result.WITHDRAWN]
             self.fields["result"].choices = [
                 ("", "選択してください"),
-                ("諮問", [(one.value, one.label) for one in fitting if one not in both]),
+                ("諮問", [(one.value, self._label(one)) for one in fitting if one not in both]),
                 ("報告", [(Result.REPORTED.value, Result.REPORTED.label)]),
                 (Result.CONTINUED.value, _CONTINUED),
                 (Result.WITHDRAWN.value, Result.WITHDRAWN.label),

@@ -14,7 +14,7 @@ from councils.meetings.notifications import tell_secretariat
 from councils.meetings.quorum import clock_of, counts_since, has_quorum, members_present, quorum_needed
 from councils.meetings.services.proposal_sync import align, revoke, route_of, write_outcome, written_by
 from councils.models import AgendaItem, BlockKind, Extent, Meeting, MeetingStatus, Method, Outcome, Result, Vote
-from councils.models.votes import APPROVALS, FITTING, NO_DECISION
+from councils.models.votes import APPROVALS, FITTING, NO_DECISION, result_label
 from history.errors import DomainError
 from history.writing import Actor
 from organization import rules
@@ -245,7 +245,7 @@ def record_outcome(
     outcome = Outcome(
         item=item,
         result=result,
-        phrase=phrase or (CARRIED if is_carried else Result(result).label),
+        phrase=phrase or (CARRIED if is_carried else result_label(item, result)),
         conditions=conditions,
         opinion=opinion.strip(),
         vote=vote,

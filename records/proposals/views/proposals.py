@@ -64,6 +64,7 @@ def view_proposal(request: HttpRequest, pk: int) -> HttpResponse:
         "may_edit": may_edit,
         "earlier_parts": earlier_parts(request.user, records),
         "inquiries": of_file(request.user, proposal, records),
+        "mention_notes": mentions.notes(request.user, proposal),
         "mentions": mentions.shown(request.user, proposal),
         "may_number": "number_proposal" in rights,
         "rights": rights,

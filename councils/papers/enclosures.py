@@ -1,0 +1,47 @@
+"""Puts an incident's issued report among a meeting's papers, and counts a packet's sending as that of its letters."""
+
+from contextlib import suppress
+from datetime import date
+
+from django.core.exceptions import ValidationError
+
+from councils.agenda.matters import unreplaced
+from councils.models import AgendaItem, CouncilLetter, Distribution, LetterKind
+from councils.papers.packet_contents import is_outdated
+from councils.papers.services import add_paper
+from dispatches.models import Dispatch, Status, Way
+from dispatches.services.afterwards import record_sending
+from files.services import content_of
+from history.errors import DomainError
+from history.writing import SYSTEM, Actor
+from incidents.models import Statement, StatementKind
+
+
+def join_incident_report(item: AgendaItem, *, actor: Actor) -> None:
+    """Give an incident's item that has no paper the report that was issued last."""
+    if item.incident_id is None or item.papers.filter(is_removed=False).exists():
+        return
+    reports = Statement.objects.issued().filter(incident=item.incident_id, kind=StatementKind.COUNCIL_REPORT)
+    report = unreplaced(reports).order_by("pk").last()
+    if report is not None:
+        content = content_of(report.file)
+        add_paper(item, title=item.title, content=content, file_name=report.file.name, is_ready=True, actor=actor)
+
+
+def send_enclosures(packet: Distribution, *, on: date) -> None:
+    """Record the packet's day for each 諮問書 and incident report in it that has no sending yet.
+
+    The system writes it, because the secretariat may not open an incident. An outdated packet may lack a paper, and a
+    paper may refuse the day; that sending then stays its owner's task.
+    """
+    if packet.distributed_on is None or packet.paper_id is not None or is_outdated(packet):
+        return
+    digests = packet.meeting.papers.filter(is_removed=False, file__isnull=False).values("file__digest")
+    enclosed = {
+        CouncilLetter.PAPER_KIND: CouncilLetter.objects.filter(kind=LetterKind.CONSULTATION, file__digest__in=digests),
+        Statement.PAPER_KIND: Statement.objects.filter(kind=StatementKind.COUNCIL_REPORT, file__digest__in=digests),
+    }
+    for kind, rows in enclosed.items():
+        for dispatch in Dispatch.objects.filter(kind=kind, row__in=rows.values("pk"), status=Status.ISSUED):
+            with suppress(DomainError, ValidationError):
+                record_sending(dispatch, sent_on=packet.distributed_on, way=Way.OTHER, on=on, actor=SYSTEM)

@@ -27,7 +27,8 @@ from common.protection import Level
 from file_register.models import FileCount, PersonalFileVersion
 from incidents.duties.holders import organ_key
 
-# The council's app annotates a round with its `review_meeting` and `review_day`, and the `last_meeting_day` planned.
+# The council's app annotates a round with its `review_meeting` and `review_day`, the `last_meeting_day` planned,
+# and the `review_papers_due_on` of the first meeting that can take it.
 REVIEW_MEETINGS: list[Callable[[], dict[str, Any]]] = []
 
 

@@ -65,7 +65,11 @@ class Assessments(TaskSource):
         running = row.running
         if running and not running.shown and "show_assessment" in may and (running.heard_until or date.min) >= self.day:
             words.append(NOT_POSTED)
-        task = self.line(row.work, state=("accepted", str(point.kind.label)), day=point.last, since=_since(row))
+        day = point.last
+        if "bring_matter" in may and (papers_due_on := _papers_due_on(row, step)):
+            day = min(day or papers_due_on, papers_due_on)
+            words.append(f"会議の資料の期限 {format_date(papers_due_on, 'short')}")
+        task = self.line(row.work, state=("accepted", str(point.kind.label)), day=day, since=_since(row))
         is_near = task.countdown is not None and task.countdown.days <= WEEK  # its days are the 規則's
         task = replace(task, case=case_key_of(row.work), concerns_head=is_near)
         if step and step.button:
@@ -92,6 +96,13 @@ class Assessments(TaskSource):
         for point in row.points:
             title, part = f"{row.work.name}：{point.words}", f"{point.kind} {point.action}"
             yield from self.entry(row.work, day=point.last, title=title, departments=sharing, part=part)
+
+
+def _papers_due_on(row: Standing, step: Step | None) -> date | None:
+    """Return the meeting's 資料の期限, while the next step is to put the review on an agenda."""
+    if step is None or step.code != "review_assessment" or row.running is None or row.running.review_day:
+        return None
+    return row.running.review_papers_due_on
 
 
 def _since(standing: Standing) -> date | None:

@@ -22,7 +22,7 @@ class CouncilsConfig(AppConfig):
         from councils.letters.paper_kind import CouncilLetters
         from councils.letters.sheets import register_letters
         from councils.meetings import search_meetings
-        from councils.meetings.deadlines import awaited_meeting
+        from councils.meetings.deadlines import awaited_meeting, review_deadline
         from councils.meetings.paper_kinds import Convocations, PublishedMinutes
         from councils.meetings.schedule import planned_meetings
         from councils.meetings.services.proposal_sync import connect_signals
@@ -64,7 +64,7 @@ class CouncilsConfig(AppConfig):
         register_part(load_council)
         register_meetings(is_asked_under_the_act)
         register_schedule(planned_meetings)
-        REVIEW_MEETINGS.append(review_meetings)
+        REVIEW_MEETINGS.extend([review_meetings, review_deadline])
         register_shares()
         register_work()
         post_migrate.connect(after_migrate, sender=self)

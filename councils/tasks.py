@@ -527,6 +527,7 @@ class FollowUpsToReport(Secretariats):
     name = "{row.task}"
     queryset = FollowUp.objects.filter(status=FollowUpStatus.ANSWERED)
     arose = "answered_on"
+    related = ["meeting"]
 
     def read(self, rows: QuerySet) -> QuerySet:
         later = Meeting.objects.standing().filter(
@@ -534,12 +535,26 @@ class FollowUpsToReport(Secretariats):
             held_on__gt=OuterRef("meeting__held_on"),
             held_on__gte=OuterRef("answered_on"),
         )
-        return super().read(rows.annotate(has_meeting=Exists(later)))
+        listed = matters.open_items(matters.Answer.code, OuterRef("pk"))
+        return super().read(rows.annotate(has_meeting=Exists(later), is_listed=Exists(listed)))
 
     def task(self, row: Any) -> Task:
-        return (
-            self.line(row) if row.has_meeting else self.line(row, detail="つぎの会議を待っています。", is_awaited=True)
-        )
+        if not row.has_meeting:
+            return self.line(row, detail="つぎの会議を待っています。", is_awaited=True)
+        if row.is_listed:
+            return self.line(row, detail="会議の次第にあります。", is_awaited=True)
+        meetings = [
+            meeting
+            for meeting in self.meetings_ahead()
+            if meeting.body_id == row.meeting.body_id
+            and meeting.held_on > row.meeting.held_on
+            and meeting.held_on >= row.answered_on
+        ]
+        if not meetings:
+            return self.line(row)  # the later meeting is over, so only the report can be entered
+        task = self.line(row, verb="回答を会議の次第に追加する", button="追加")
+        deadline = deadlines.agenda_deadline(meetings, row.answered_on)
+        return self.due_with_papers(task, deadline, matters.Answer(row).key)
 
 
 @register

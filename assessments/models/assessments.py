@@ -46,6 +46,7 @@ class Assessment(CountedSaves, TrackedModel):
     last_meeting_day: date | None = None
     review_day: date | None = None
     review_meeting: int | None = None
+    review_papers_due_on: date | None = None
 
     work = models.ForeignKey(AssessedWork, models.PROTECT, related_name="assessments", verbose_name="事務")
     status = models.CharField("状態", max_length=8, choices=AssessmentStatus, default=AssessmentStatus.RUNNING)

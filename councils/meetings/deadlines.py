@@ -4,7 +4,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import date
 
-from django.db.models import QuerySet
+from django.db.models import OuterRef, QuerySet, Subquery
 from django.template.loader import render_to_string
 from django.urls import reverse
 from django.utils import timezone
@@ -51,6 +51,12 @@ def proposal_deadline(meetings: Sequence[Meeting], since: date, *, is_consultati
     if is_consultation:
         hearing = [meeting for meeting in hearing if consults_on_files(meeting.body, meeting.held_on)]
     return agenda_deadline(hearing, since)
+
+
+def review_deadline() -> dict[str, Subquery]:
+    """Annotate an assessment with the 資料の期限 of the first meeting after its hearing that it is in time for."""
+    fitting = meetings_ahead().filter(held_on__gt=OuterRef("heard_until"), papers_due_on__gte=OuterRef("heard_from"))
+    return {"review_papers_due_on": Subquery(fitting.values("papers_due_on")[:1])}
 
 
 def awaited_meeting(user: User, proposal: Proposal) -> SafeString:

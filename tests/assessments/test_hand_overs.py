@@ -163,7 +163,7 @@ def test_from_the_first_question_to_the_publication_in_21_page_loads(people, set
 
     walk.home(office)
     walk.press("会議の次第に追加*")
-    walk.press("次第に追加")
+    walk.press("次第に追加*")
     set_day(held_on)
     meeting.refresh_from_db()
     item = meeting.items.get(matter_kind="assessment")
@@ -197,6 +197,18 @@ def test_from_the_first_question_to_the_publication_in_21_page_loads(people, set
     ] == []
     assert not Notice.objects.filter(user=office, text__contains="つぎの手順", read_at=None).exists()
     walk.check(21)
+
+
+def test_a_review_is_due_with_the_papers_of_its_only_meeting_which_is_not_asked_for(people):
+    clerk, office, department = people
+    term = TermFactory(starts_on=DAY - timedelta(days=100), ends_on=DAY + timedelta(days=500))
+    meeting_of(term, held_on=DAY + timedelta(days=10), papers_due_on=DAY + timedelta(days=2))  # during the hearing
+    meeting = meeting_of(term, held_on=DAY + timedelta(days=40), papers_due_on=DAY + timedelta(days=33))
+    row = started(work(department, persons=350_000, held_from=date(2027, 6, 1)), judged_on=DAY, on=DAY)
+    hear(clerk, row, DAY, DAY + timedelta(days=30))
+    (task,) = tasks(office, "assessments")
+    assert task.day == meeting.papers_due_on
+    assert Visitor(office).open(task.step_url).url.startswith(reverse("view_agenda", args=[meeting.pk]))
 
 
 def test_a_meeting_that_is_created_for_a_review_has_it_on_the_agenda_or_is_not_saved(people):

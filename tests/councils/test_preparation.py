@@ -64,6 +64,17 @@ def test_the_meetings_address_shows_the_view_that_it_has_reached(meeting, secret
     assert current_view(visitor, reverse("meeting_minutes", args=[held.pk])) == "事後"
 
 
+def test_the_roster_opens_in_the_present_view_and_stays_there_when_refused(meeting, secretary):
+    held = sitting(members=1, term=meeting.term)
+    visitor = Visitor(secretary)
+    page = visitor.open(reverse("meeting_attendance", args=[held.pk]))
+    assert [words_of(button) for button in page.primary()] == ["出欠を保存"]
+    refused = press(visitor, page, "出欠を保存", **{"when*": "不明"})
+    assert refused.status == 422
+    for shown in (page, refused):
+        assert "councils/meeting/day.html" in [template.name for template in shown.response.templates]
+
+
 def test_one_press_adds_all_that_waits_with_papers_and_a_second_press_nothing(meeting, secretary):
     earlier = sitting(members=1, term=meeting.term)
     record_outcome(told(earlier, "持ち越した報告"), result=Result.CONTINUED, actor=SYSTEM)

@@ -94,8 +94,10 @@ def test_a_promise_to_the_council_waits_for_its_department_and_then_for_the_repo
     answer_followup(row, answer="対応した。", lock=row.lock, actor=clerk)
     assert tasks(clerk, "follow_ups") == []
     assert [task.is_awaited for task in tasks(secretary, "follow_ups_to_report")] == [True]
-    later = meeting_of(meeting.term, today + timedelta(days=30))
-    assert [task.is_awaited for task in tasks(secretary, "follow_ups_to_report")] == [False]
+    later = meeting_of(meeting.term, today + timedelta(days=30), papers_due_on=today + timedelta(days=16))
+    (task,) = tasks(secretary, "follow_ups_to_report")
+    assert (task.is_awaited, task.day) == (False, later.papers_due_on)
+    assert task.step_url == reverse("view_agenda", args=[later.pk], query={"chosen": f"follow-up-{row.pk}"})
     report_followup(row, meeting=later, actor=secretary)
     assert tasks(secretary, "follow_ups_to_report") == []
 

@@ -26,6 +26,7 @@ from councils.agenda.forms import (
     NumberForm,
     RemoveForm,
 )
+from councils.agenda.matters import waiting_for
 from councils.agenda.services import agenda as services
 from councils.agenda.services.carry_overs import add_carried_items
 from councils.agenda.services.matters import bring_matter
@@ -144,6 +145,14 @@ class BringMatterView(StepView):
     heading = submit_label = "次第に追加"
     list_page = ("審議会の会議", "meeting_list")
     success_message = "「{result}」を、{result.meeting}の次第に追加しました。"
+
+    def get(self, request: HttpRequest, *args: Any, **kwargs: Any) -> HttpResponse:
+        """Where one meeting alone can take the matter, its page offers it."""
+        key = request.GET.get("matter")
+        meetings = list(self.get_form().fields["meeting"].queryset)
+        if len(meetings) == 1 and any(matter.key == key for matter in waiting_for(meetings[0], self.today)):
+            return go_to(request, reverse("view_agenda", args=[meetings[0].pk], query={"chosen": key}))
+        return super().get(request, *args, **kwargs)
 
     def get_initial(self) -> dict[str, Any]:
         return {"matter": self.request.GET.get("matter")}

@@ -1,22 +1,21 @@
-"""出欠のページ: the roster, who answered what, who was there when, who led, and who came for the ward."""
+"""出欠: the roster, which opens above the meeting's present view, and who led the meeting."""
 
+from http import HTTPStatus
 from typing import Any
 
 from django.contrib import messages
-from django.http import HttpRequest, HttpResponse
-from django.shortcuts import render
+from django.http import HttpResponse
 from django.urls import reverse
 from django.utils import timezone
 
 from councils.meetings.chairs import chair_context
-from councils.meetings.discrepancies import discrepancies
 from councils.meetings.forms.meetings import AttendanceForm, ChairForm
 from councils.meetings.forms.replies import RepliesForm
 from councils.meetings.quorum import moments, quorum_shown
-from councils.meetings.sections import meeting_frame
 from councils.meetings.services import attendance as services
 from councils.meetings.services.meetings import can_open_on
 from councils.meetings.services.replies import record_replies
+from councils.meetings.views.stages import present_page
 from councils.meetings.views.steps import (
     MeetingActionView,
     MeetingFormView,
@@ -24,20 +23,30 @@ from councils.meetings.views.steps import (
     find_meeting,
 )
 from councils.models import Attendance, Chairing, Meeting
-from organization import rules
+from organization.http import SignedInRequest
 from web.editing import ActionView
 
 SECTION = "meeting_attendance"
-_ACTIONS = ["call_members", "record_presence", "record_all_present", "take_chair", "name_ward_side"]
 
 
-def meeting_attendance(request: HttpRequest, pk: int) -> HttpResponse:
-    """出欠."""
+def meeting_attendance(request: SignedInRequest, pk: int) -> HttpResponse:
     meeting = find_meeting(request, SECTION, pk)
     if meeting.is_written:
-        return render(request, "councils/replies.html", _replies(request, meeting, RepliesForm(meeting=meeting)))
-    form = AttendanceForm(attendances=_attendances(meeting))
-    return render(request, "councils/attendance.html", _board(request, meeting, form))
+        return present_page(request, meeting, _replies(meeting, RepliesForm(meeting=meeting)))
+    return present_page(request, meeting, _roster(meeting, AttendanceForm(attendances=_attendances(meeting))))
+
+
+class RosterFormView(MeetingFormView):
+    """A refused roster stays in its place in the meeting's page."""
+
+    request: SignedInRequest
+    section = SECTION
+
+    def render_to_response(self, context: dict[str, Any], **kwargs: Any) -> HttpResponse:
+        response = present_page(self.request, self.object, context)
+        if self.request.method == "POST":
+            response.status_code = HTTPStatus.UNPROCESSABLE_ENTITY
+        return response
 
 
 class CallMembersView(MeetingActionView):
@@ -78,11 +87,9 @@ def all_present_message(rows: list[Attendance]) -> str:
     )
 
 
-class RecordPresenceView(MeetingFormView):
+class RecordPresenceView(RosterFormView):
     """出欠の記入, for the whole roster at once."""
 
-    section = SECTION
-    template_name = "councils/attendance.html"
     form_class = AttendanceForm
     service = services.record_presences
     success_message = "出欠を保存しました（変更した委員 {result}人）。"
@@ -101,31 +108,27 @@ class RecordPresenceView(MeetingFormView):
             raise
 
     def page_context(self, form: Any) -> dict[str, Any]:
-        return _board(self.request, self.object, form)
+        return _roster(self.object, form)
 
 
-class RecordRepliesView(MeetingFormView):
+class RecordRepliesView(RosterFormView):
     """書面の回答, for the whole roster at once."""
 
-    section = SECTION
-    template_name = "councils/replies.html"
     form_class = RepliesForm
     form_takes = {"meeting": "object"}
     service = record_replies
     success_message = "書面の回答を保存しました。"
 
     def page_context(self, form: Any) -> dict[str, Any]:
-        return _replies(self.request, self.object, form)
+        return _replies(self.object, form)
 
 
-def _replies(request: HttpRequest, meeting: Meeting, form: RepliesForm) -> dict[str, Any]:
+def _replies(meeting: Meeting, form: RepliesForm) -> dict[str, Any]:
     return {
-        **meeting_frame(meeting, request.user, SECTION),
+        "roster_template": "councils/meeting/_replies.html",
         "form": form,
-        "may": rules.allowed(request.user, ["call_members", "record_replies", "run_meeting"], meeting),
         "quorum_words": quorum_shown(meeting)[1],
         "counted": meeting.attendances.replied().count(),
-        "discrepancies": discrepancies(meeting),
     }
 
 
@@ -150,19 +153,16 @@ def _attendances(meeting: Meeting) -> list[Attendance]:
     return list(rows)
 
 
-def _board(request: HttpRequest, meeting: Meeting, form: AttendanceForm) -> dict[str, Any]:
+def _roster(meeting: Meeting, form: AttendanceForm) -> dict[str, Any]:
     needed, quorum_words = quorum_shown(meeting)
     seated = set(meeting.attendances.seated().values_list("pk", flat=True))
     return {
-        **meeting_frame(meeting, request.user, SECTION),
+        "roster_template": "councils/meeting/_roster.html",
         "form": form,
-        "may": rules.allowed(request.user, _ACTIONS, meeting),
         "can_call_all": can_open_on(meeting, timezone.localdate())
         and all(row.came is None for row in form.attendances),
         "quorum_words": quorum_words,
-        "discrepancies": discrepancies(meeting),
         "unseated": {row.pk for row in form.attendances} - seated,
         "moments": [(at, present, needed is None or present >= needed) for at, present in moments(meeting)],
         **chair_context(meeting),
-        "ward_side": meeting.ward_attendees.filter(is_removed=False),
     }

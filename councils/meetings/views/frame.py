@@ -1,6 +1,7 @@
 """Reads what the three views of a meeting's page share."""
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Mapping
+from typing import TypeAlias
 
 from django.db.models import QuerySet
 from django.utils import timezone
@@ -18,8 +19,11 @@ from organization.models import User
 
 _ACTIONS = [
     *steps.ACTIONS, "cancel_meeting", "abandon_meeting", "undo_opening", "reopen_meeting", "undo_cancellation",
-    "strike_out_meeting",
+    "strike_out_meeting", "call_members", "record_all_present", "take_chair", "run_meeting",
 ]  # fmt: skip
+
+# The context of the roster, or of a written meeting's replies, where one is open above the view.
+Roster: TypeAlias = Mapping[str, object]
 
 
 class MeetingPage:

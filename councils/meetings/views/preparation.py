@@ -20,7 +20,7 @@ from councils.meetings.letter_cells import LetterCell, letter_cells
 from councils.meetings.quorum import needed_of
 from councils.meetings.roster import AmbiguousTermError, roster_of
 from councils.meetings.sections import PREPARATION
-from councils.meetings.views.frame import MeetingPage
+from councils.meetings.views.frame import MeetingPage, Roster
 from councils.meetings.views.steps import find_meeting
 from councils.meetings.waiting import WaitingMatter, waiting_matters
 from councils.models import Answer, BodyKind, LetterKind, Meeting, MeetingStatus
@@ -36,7 +36,7 @@ _ACTIONS = [
     "arrange_agenda", "refresh_agenda", "add_agenda_block", "edit_agenda_block", "add_agenda_item", "put_on_agenda",
     "edit_agenda_item", "remove_agenda_item", "number_consultation", "correct_consultation_number",
     "consult_on_point", "withdraw_point", "choose_ground", "draft_consultation_letter", "edit_meeting_paper",
-    "remove_meeting_paper", "attach_to_paper", "remove_paper_attachment", "call_members",
+    "remove_meeting_paper", "attach_to_paper", "remove_paper_attachment",
 ]  # fmt: skip
 _MOST_WAITING = 50
 
@@ -46,7 +46,12 @@ def view_agenda(request: SignedInRequest, pk: int) -> HttpResponse:
 
 
 def preparation_page(
-    request: SignedInRequest, meeting: Meeting, *, stale: StaleAgenda | None = None, chosen: Order | None = None
+    request: SignedInRequest,
+    meeting: Meeting,
+    *,
+    stale: StaleAgenda | None = None,
+    chosen: Order | None = None,
+    roster: Roster | None = None,
 ) -> HttpResponse:
     """`stale` is the refusal of the order `chosen`, which the page then shows beside the present one."""
     page = MeetingPage(meeting, request.user, PREPARATION, _ACTIONS)
@@ -71,7 +76,7 @@ def preparation_page(
     if packet.shows != "making":  # that card comes back by itself, with the next primary button
         steps.append(opening)
     # Each of these has a primary button of its own.
-    is_interrupted = bool(stale or changes or waiting["chosen"] or not page.lines)
+    is_interrupted = bool(roster or stale or changes or waiting["chosen"] or not page.lines)
     uploads = present_uploads(with_uploads(papers))
     context = {
         **page.context(),
@@ -80,6 +85,7 @@ def preparation_page(
         **_orders(page.parts, chosen),
         "parts": agenda_rows(page.parts, papers, letters),
         "has_items": bool(page.lines),
+        "offers_first": not (page.lines or roster or waiting["chosen"]),
         "stale": stale,
         "changes": changes,
         "notice": notice,
@@ -95,6 +101,7 @@ def preparation_page(
         "flagged_files": [file for file in flagged(uploads) if may_read(request.user, file.stored)],
         "distributions": meeting.distributions.select_related("file", "paper"),
         "follow_ups": page.follow_ups(),
+        **(roster or {}),
     }
     return answer_form(request, "councils/meeting/preparation.html", context, invalid=stale is not None)
 

@@ -7,7 +7,7 @@ from django.views.decorators.http import require_GET
 
 from councils.meetings.letter_cells import letter_cells
 from councils.meetings.sections import RESULTS
-from councils.meetings.views.frame import MeetingPage
+from councils.meetings.views.frame import MeetingPage, Roster
 from councils.meetings.views.running import Row
 from councils.meetings.views.steps import find_meeting
 from councils.models import LetterKind, Meeting
@@ -22,7 +22,7 @@ def meeting_results(request: SignedInRequest, pk: int) -> HttpResponse:
     return results_page(request, find_meeting(request, RESULTS, pk))
 
 
-def results_page(request: SignedInRequest, meeting: Meeting) -> HttpResponse:
+def results_page(request: SignedInRequest, meeting: Meeting, *, roster: Roster | None = None) -> HttpResponse:
     page = MeetingPage(meeting, request.user, RESULTS, _ACTIONS)
     letters = letter_cells(
         meeting,
@@ -45,8 +45,9 @@ def results_page(request: SignedInRequest, meeting: Meeting) -> HttpResponse:
         "opening": page.steps.opening(),
         "minutes": minutes,
         "packet": page.steps.packet_card(),
-        "primary": current([results, *opinions, minutes.step]),
+        "primary": None if roster else current([results, *opinions, minutes.step]),
         "ward_form": page.ward_form(),
         "follow_ups": page.follow_ups(),
+        **(roster or {}),
     }
     return render(request, "councils/meeting/results.html", context)

@@ -19,7 +19,7 @@ from councils.meetings.quorum import counts_since, members_present, out_of_the_r
 from councils.meetings.sections import DAY
 from councils.meetings.services import outcomes
 from councils.meetings.services.attendance import record_presence
-from councils.meetings.views.frame import MeetingPage
+from councils.meetings.views.frame import MeetingPage, Roster
 from councils.meetings.views.steps import MeetingFormView, find_meeting
 from councils.models import Meeting, MeetingStatus, Minutes, Outcome, Result
 from councils.models.votes import APPROVALS
@@ -139,23 +139,24 @@ class UndoOutcomeView(MeetingFormView):
         return response
 
 
-def day_page(request: HttpRequest, meeting: Meeting, **sent: Any) -> HttpResponse:
+def day_page(request: HttpRequest, meeting: Meeting, *, roster: Roster | None = None, **sent: Any) -> HttpResponse:
     """`sent`: the form of this request, in the place of a fresh one."""
     page = MeetingPage(meeting, request.user, DAY, _ACTIONS)
-    roster = list(meeting.attendances.seated().select_related("appointment__member"))
+    roll = list(meeting.attendances.seated().select_related("appointment__member"))
     parts = page.parts
     rows = [(part, [Row(line, line.outcome) for line in part.lines]) for part in parts]
     moment = _clock() if _is_on(meeting) else None
-    present, came = members_present(meeting, moment), [row for row in roster if row.came]
+    present, came = members_present(meeting, moment), [row for row in roll if row.came]
     away = out_of_the_room(meeting, moment) if present < len(came) and not meeting.is_written else set()
     needed, quorum_words = quorum_shown(meeting)
     may = page.may
     settle = sent.get("settle") or _settle_form(request, meeting, bound=False)
-    is_unrecorded = all(row.came is None for row in roster) and not meeting.is_written
+    is_unrecorded = all(row.came is None for row in roll) and not meeting.is_written
     has_open_items = any(line.outcome is None for part in parts for line in part.lines)
     fewest = present if _is_on(meeting) else min(counts_since(meeting, None))
     # Where no quorum is laid down, results can be recorded without any roster.
-    needs_attendance = "close_meeting" in may and is_unrecorded and bool(roster or needed) and not settle.is_bound
+    needs_attendance = "close_meeting" in may and is_unrecorded and bool(roll or needed) and not settle.is_bound
+    may_settle = "record_outcome" in may and bool(settle.lines)
     context: dict[str, Any] = {
         **page.context(),
         "opening": page.steps.opening(),
@@ -165,7 +166,7 @@ def day_page(request: HttpRequest, meeting: Meeting, **sent: Any) -> HttpRespons
         "parts": rows,
         "settle": settle,
         "needs_attendance": needs_attendance,
-        "can_settle": settle.is_bound or ("record_outcome" in may and bool(settle.lines) and not needs_attendance),
+        "can_settle": settle.is_bound or (may_settle and not needs_attendance and not roster),
         "begin": sent.get("begin") or BeginForm(parts=[]),
         "exception": sent.get("exception") or ExceptionForm(meeting=meeting),
         "close": CloseMeetingForm(
@@ -177,16 +178,17 @@ def day_page(request: HttpRequest, meeting: Meeting, **sent: Any) -> HttpRespons
         "has_open_items": has_open_items,
         "lacks_quorum": fewest < (needed or 0) and not is_unrecorded,
         "is_unrecorded": is_unrecorded,
-        "members": len(roster),
+        "members": len(roll),
         "present": present,
         "needed": needed,
         "quorum_words": quorum_words,
         "enough": needed is None or present >= needed,
-        "absent": [row.member for row in roster if row.came is False],
+        "absent": [row.member for row in roll if row.came is False],
         "away": [row.member for row in came if row.pk in away],
-        "unrecorded": [row.member for row in roster if row.came is None and not meeting.is_written],
+        "unrecorded": [row.member for row in roll if row.came is None and not meeting.is_written],
         **chair_context(meeting),
         "ward_side": meeting.ward_attendees.filter(is_removed=False).count(),
+        **(roster or {}),
     }
     return answer_form(
         request, "councils/meeting/day.html", context, invalid=any(form.is_bound for form in sent.values())

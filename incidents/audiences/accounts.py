@@ -67,6 +67,8 @@ _PROGRESS = {
     (Recovery.NONE.value, Recovery.PART.value),
     (Recovery.NONE.value, Recovery.ALL.value),
     (Recovery.PART.value, Recovery.ALL.value),
+    (Recovery.NONE.value, Recovery.DELETED.value),
+    (Recovery.PART.value, Recovery.DELETED.value),
 }
 
 

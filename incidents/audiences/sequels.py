@@ -18,6 +18,7 @@ _UNKNOWN = "調査中"
 _NO_CHANGE = "発生日、個人情報の項目および原因に、変更はありません。"
 _RECOVERED = {
     str(Recovery.ALL.label): "対象の個人情報を、全て回収しました。",
+    str(Recovery.DELETED.label): "対象の個人情報が全て削除されたことを、確認しました。",
     str(Recovery.PART.label): "対象の個人情報は、一部を回収しています。",
     str(Recovery.NONE.label): "対象の個人情報は、回収できていません。",
 }

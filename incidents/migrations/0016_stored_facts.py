@@ -23,6 +23,14 @@ class Migration(migrations.Migration):
             )
             for name in ('historicalincident', 'incident')
         ]),
+        Relabel([
+            migrations.AlterField(
+                model_name=name,
+                name='recovery',
+                field=models.CharField(blank=True, choices=[('all', '全部回収済'), ('deleted', '全部削除確認済'), ('part', '一部回収済'), ('none', '未回収'), ('not_applicable', '回収対象なし')], max_length=16, verbose_name='回収の状況'),
+            )
+            for name in ('historicalincident', 'incident')
+        ]),
         migrations.AddField(
             model_name='dutyanswer',
             name='judged_additions',

@@ -111,6 +111,7 @@ class Recovery(models.TextChoices):
     """回収の状況."""
 
     ALL = "all", "全部回収済"
+    DELETED = "deleted", "全部削除確認済"
     PART = "part", "一部回収済"
     NONE = "none", "未回収"
     NOT_APPLICABLE = "not_applicable", "回収対象なし"

@@ -61,7 +61,7 @@ def summary_facts(incident: Incident) -> dict[str, object]:
 def doubtful_facts(before: Mapping[str, object], now: Mapping[str, object]) -> dict[str, object]:
     """Return those of two `summary_facts` whose change can make a summary untrue, with their former values."""
     doubtful = {}
-    if now["recovery"] != before["recovery"] and now["recovery"] in (Recovery.PART, Recovery.ALL):
+    if now["recovery"] != before["recovery"] and now["recovery"] in (Recovery.PART, Recovery.ALL, Recovery.DELETED):
         doubtful["recovery"] = before["recovery"]
     if before["has_my_number"] and now["has_my_number"] is False:
         doubtful["has_my_number"] = True

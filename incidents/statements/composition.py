@@ -34,7 +34,7 @@ from incidents.statements.facts import Facts
 from incidents.statements.form_items import LAW, UNKNOWN_YET, WITHDRAWN
 from incidents.statements.joint_sections import Drafted
 from incidents.statements.outside import DONE
-from incidents.statements.telling_lines import official_line, public_line
+from incidents.statements.telling_lines import former_count_note, official_line, public_line
 from incidents.timeline import printed_rows
 from incidents.timeline.printed_rows import Entry
 from printing.prose.filling import TO_FILL
@@ -50,6 +50,7 @@ _DAMAGE = {
 }
 _RECOVERY = {
     Recovery.ALL.value: "対象の個人情報は、全て回収済みです。",
+    Recovery.DELETED.value: "対象の個人情報は、全て削除されたことを確認しています。",
     Recovery.PART.value: "対象の個人情報は、一部を回収済みです。",
     Recovery.NONE.value: "対象の個人情報は、回収できていません。",
 }
@@ -244,8 +245,10 @@ def _response(facts: Facts, spec: Spec, wording: Wording) -> str:
 def _telling_line(telling: Telling, facts: Facts) -> str:
     hides_name = facts.incident.has_private_note
     if facts.kind == StatementKind.PRESS_RELEASE:
-        return public_line(telling, hides_name=hides_name, is_polite=facts.has_polite_rows)
-    return official_line(telling, hides_name=hides_name)
+        line = public_line(telling, hides_name=hides_name, is_polite=facts.has_polite_rows)
+    else:
+        line = official_line(telling, hides_name=hides_name)
+    return line + former_count_note(telling, facts.counts)
 
 
 def _lost(facts: Facts, spec: Spec, wording: Wording) -> str:
@@ -314,7 +317,10 @@ def _advice(facts: Facts, spec: Spec, wording: Wording) -> str:
 def _person_response(facts: Facts, spec: Spec, wording: Wording) -> str:
     incident = facts.incident
     told = facts.told(Audience.PERSONS)
-    entries = [Entry(telling.told_on, "", official_line(telling) + _how(telling, facts)) for telling in told]
+    entries = []
+    for telling in told:
+        line = official_line(telling) + former_count_note(telling, facts.counts) + _how(telling, facts)
+        entries.append(Entry(telling.told_on, "", line))
     rows = printed_rows.by_column(entries, BLANK, repeats_day=facts.has_particulars)
     lines = [f"{row.when}　{row.text}" for row in rows]
     if incident.notice_exemption == NoticeExemption.DIFFICULT or (incident.notice_exemption and facts.law == Law.ACT):

@@ -1,6 +1,9 @@
 """The line that a paper prints for a telling (報告・通知先). It says no more than the row's fields do."""
 
-from incidents.models import Audience, Means, Reach, Telling
+from collections.abc import Sequence
+
+from incidents.models import Audience, Means, Quantity, Reach, Telling
+from incidents.models.quantities import Certainty, total_persons
 
 # What was done there (遺失届, 相談, 削除の依頼) is in no field, so the office may write these lines itself.
 WORDED_BY_OFFICE = (Audience.POLICE, Audience.OTHER)
@@ -55,6 +58,16 @@ def public_line(telling: Telling, *, hides_name: bool, is_polite: bool) -> str:
         again = "続報を"
     act = _ACTS.get(telling.means, "に{again}連絡").format(again=again)
     return f"{_persons(telling, hides_name)}{_number(telling)}{act}{ending}"
+
+
+def former_count_note(telling: Telling, counts: Sequence[Quantity]) -> str:
+    """Return why a line names more persons than the paper's own count, which has fallen since."""
+    total = total_persons(counts)
+    if telling.audience != Audience.PERSONS or total is None or total.value is None:
+        return ""
+    if total.certainty != Certainty.EXACT:
+        return ""
+    return "（人数は、その時点で把握していた数）" if (telling.persons or 0) > total.value else ""
 
 
 def _persons(telling: Telling, hides_name: bool) -> str:

@@ -10,6 +10,7 @@ from common import fiscal_year
 from history.writing import SYSTEM
 from incidents.cases.services.measures import edit_measures
 from incidents.models import Incident, Statement, StatementKind, StatementSection, Telling
+from incidents.models.quantities import total_persons
 from incidents.publication.services.yearly_tables import obstacles
 from incidents.statements.checks import drafted_now
 from incidents.statements.services import draft_statement
@@ -78,6 +79,22 @@ def test_a_telling_has_no_internal_word_and_no_act_that_nobody_entered(people):
     typed = boxes(people[0], url) | {f"telling_{police.pk}": "警察に遺失届を提出"}
     assert people[0].post(url, typed).status_code == 303
     assert lines_of(printed(incident)["response"])[-1] == "警察に遺失届を提出しました。"
+
+
+def test_a_deletion_is_not_called_a_recovery(people):
+    state = printed(leak(recovery="deleted", **WORDED))["state"]
+    assert "全て削除されたことを確認しています。" in state
+    assert "回収" not in state
+
+
+def test_a_notice_to_more_persons_than_the_present_count_says_why(people):
+    incident = leak(**WORDED)
+    count = total_persons(incident.quantities.all()).value
+    told(incident, means="letter", persons=count + 14)
+    told(incident, means="phone", persons=count)
+    letters, calls = lines_of(printed(incident)["response"])
+    assert letters.endswith("（人数は、その時点で把握していた数）")
+    assert "その時点" not in calls
 
 
 def test_a_telling_is_printed_whatever_the_timeline_says_on_its_day(people):

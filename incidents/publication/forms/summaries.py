@@ -33,7 +33,7 @@ class SummaryForm(CaseForm):
                 "委員会への報告に記載する、つぎの「内容」も確認してください。正しくなくなる場合は、この画面で改めます。"
             )
             texts.append(f"「{incident.summary}」")
-        follows = ["recovery=all", "recovery=part"]
+        follows = ["recovery=all", "recovery=deleted", "recovery=part"]
         if incident.has_my_number:
             follows.append("has_my_number=no")
         self.fields[ANSWER] = FollowUpField("公表している概要", _CHOICES, follows, "\n".join(texts))

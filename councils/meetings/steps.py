@@ -19,7 +19,7 @@ from councils.meetings.services.meetings import can_open_on
 from councils.minutes import editions
 from councils.minutes.services.minutes import PAPER_KIND as MINUTES_KIND
 from councils.minutes.services.minutes import lacks_ward_side, needs_reason, publication_refusal
-from councils.models import Convocation, Distribution, Meeting, MeetingStatus, Minutes, MinutesStatus
+from councils.models import Answer, Convocation, Distribution, Meeting, MeetingStatus, Minutes, MinutesStatus
 from councils.models.votes import NO_DECISION
 from councils.papers import distributing
 from councils.papers.packet_contents import OUTDATED, is_outdated
@@ -216,6 +216,11 @@ class MeetingSteps:
         labels = {"add_meeting_paper": "資料を追加", "clear_file": "検査の結果を確認"}
         return self._button("add_meeting_paper", labels.get(obstacle.action, "資料を確認"), obstacle.url)
 
+    def all_present_label(self) -> str:
+        """Say what the one press records: it leaves out those who answered that they are absent or late."""
+        excepted = self.meeting.attendances.seated().filter(answer__in=[Answer.ABSENT, Answer.LATE]).count()
+        return f"{excepted}人を除き出席" if excepted else "全員出席"
+
     def opening(self) -> Step:
         title, meeting = "開会・出欠の記録", self.meeting
         if meeting.is_written:
@@ -230,7 +235,7 @@ class MeetingSteps:
             return Step(title)
         if is_recorded:
             return Step(title, button=self._button("open_meeting", "開会", post=True))
-        button = self._button("open_meeting", "全員出席で開会", post=True, everyone="1")
+        button = self._button("open_meeting", f"{self.all_present_label()}で開会", post=True, everyone="1")
         note = "欠席と回答した委員は欠席とします。その他の欠席や遅参は開会後に記録できます。"
         return Step(title, note=note if button else _BY_SECRETARIAT, button=button)
 

@@ -12,10 +12,12 @@ from councils.models import Outcome, Result
 from history.writing import SYSTEM
 from organization.models import Role
 from records.models import Proposal
+from tests.councils import letters
 from tests.councils.factories import AppointmentFactory, TermFactory, meeting_of
 from tests.councils.sittings import consulted, sitting, told
 from tests.organization.factories import person
 from tests.records.factories import accepted
+from tests.seeds import seed_layouts
 from tests.wards import shared
 
 pytestmark = pytest.mark.django_db
@@ -52,6 +54,17 @@ def test_an_outcome_is_recorded_and_taken_back_on_the_pages(secretary, meeting, 
     assert Proposal.objects.get().status == "scheduled"
 
 
+def test_an_undone_result_comes_back_in_the_form_and_its_page_names_the_public_opinion(secretary, meeting):
+    seed_layouts(SYSTEM)
+    told(meeting)
+    item = letters.published(letters.opinion_draft(meeting)).item
+    undo = reverse("undo_outcome", args=[item.outcome.pk])
+    assert "公表ページから外れます" in secretary.get(undo).text
+    form = secretary.get(secretary.post(undo, {"reason": "誤記"})["Location"]).context["settle"]
+    shown = [form[name].value() for name in ("items", "result", "conditions", "phrase")]
+    assert shown == [[item.pk], Result.CONDITIONAL, letters.CONDITIONS, None]
+
+
 def test_what_is_refused_is_said_at_its_field_and_what_was_typed_stays(secretary, meeting, proposal):
     item = consulted(meeting, proposal)
     given = {
@@ -85,6 +98,7 @@ def test_everybody_is_present_but_those_who_said_otherwise_and_then_the_exceptio
     for row, answer in ((away, "absent"), (late, "late")):
         row.answer = answer
         row.save_as(SYSTEM, action="record_presence")
+    assert "2人を除き出席で開会" in secretary.get(meeting.get_absolute_url()).text
     opened = secretary.post(reverse("open_meeting", args=[meeting.pk]), {"everyone": "1"})
     board = secretary.get(opened.headers["Location"])
     assert [row.came for row in meeting.attendances.all()] == [False, None, True, True]

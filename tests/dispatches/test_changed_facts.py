@@ -184,7 +184,7 @@ def test_no_kind_is_issued_when_its_addressee_has_changed_after_the_approval(des
     row = one.row.case.letters.get(status="draft") if kind.code == "letter" else kind.get(dispatch.row)
     assert not Standing.of(kind, row).changes
     if kind.code == "minutes":
-        assert row.members.split("、") == one.row.members.split("、")[1:]
+        assert row.members.endswith(f"欠席：{one.row.members.split('、')[0]}")
         row = settle_minutes(send_minutes(row, actor=SYSTEM), actor=SYSTEM)
     with refused(NotApproved):
         one.issue(row)

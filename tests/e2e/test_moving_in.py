@@ -324,27 +324,21 @@ def carry_an_incident(city, clerk, office):
         incident.issue(office)
 
 
-def section(page, label):
-    page.locator("main .tabs a", has_text=label).click()
-
-
 def hold_a_meeting(city, page):
     page.goto("/council/meetings/")
     press(page, "link", "会議を登録")
     page.locator("#id_body").select_option(label="札幌市個人情報保護審議会（見本）")
     fill(page, {"開催日": today(), "開会の時刻": "午前10時", "場所": "本庁舎 会議室"})
-    press(page, "button", "登録して議題を選択")
-    page.get_by_role("checkbox", name=PROPOSAL).check()
-    press(page, "button", "次第に追加")
+    press(page, "button", "登録")
+    with page.expect_navigation():
+        page.get_by_role("button", name=PROPOSAL).click()
     expect(heading(page)).to_contain_text("第1回")
     page.locator("summary", has_text="その他の操作").click()
     assert "札幌市個人情報保護審議会" in city.paper(page, "開催通知をPDF出力")
 
-    section(page, "資料")
-    packet = city.paper(page, "資料一式をPDF出力")
+    packet = city.paper(page, "現在の内容を確認")
     assert all(words in packet for words in ("次第", PROPOSAL, "【市が講じる保護措置】"))
 
-    section(page, "手順")
     press(page, "button", "全員出席で開会")
     expect(page.locator(".messages")).to_contain_text("3人を出席としました。")
     page.locator("select[name=result]").select_option("reported")

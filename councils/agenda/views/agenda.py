@@ -43,6 +43,7 @@ from councils.meetings.views.steps import (
 )
 from councils.meetings.waiting import proposal_key
 from councils.models import AgendaBlock, AgendaItem, BlockKind, Consultation, Meeting, MeetingStatus
+from councils.papers.enclosures import join_incident_report
 from councils.papers.services import number_file_papers
 from councils.strike_outs import CONSULTATION
 from organization import rules
@@ -133,6 +134,7 @@ class AddAgendaItemView(AgendaFormView):
             if isinstance(given["block"], str):
                 given["block"] = services.add_block(self.object, kind=given["block"], actor=self.user)
             item = services.add_item(actor=self.user, **given)
+            join_incident_report(item, actor=self.user)
             if item.lacks_number and "numbered" in self.request.GET:
                 services.give_number(item, actor=self.user)
             return item

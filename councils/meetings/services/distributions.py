@@ -9,6 +9,7 @@ from django.utils import timezone
 from common.wareki import format_date
 from councils.meetings.locks import locked_meeting
 from councils.models import Distribution
+from councils.papers.enclosures import send_enclosures
 from history.writing import Actor
 
 
@@ -22,4 +23,6 @@ def record_distribution(
     if distributed_on is not None and not made_on <= distributed_on <= on:
         message = f"作成した日（{format_date(made_on)}）から本日までの日にしてください。"
         raise ValidationError({"distributed_on": message})
-    return distribution.store_as(actor, action="record_distribution", distributed_on=distributed_on)
+    distribution.store_as(actor, action="record_distribution", distributed_on=distributed_on)
+    send_enclosures(distribution, on=on)
+    return distribution

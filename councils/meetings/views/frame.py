@@ -45,6 +45,7 @@ class MeetingPage:
         return {
             **meeting_frame(self.meeting, self.user, self.view),
             "may": self.may,
+            "all_present_label": self.steps.all_present_label,
             "can_open": can_open_on(self.meeting, self.today),
             "is_imported": minutes is not None and minutes.imported_from_id is not None,
             "discrepancies": discrepancies(self.meeting),

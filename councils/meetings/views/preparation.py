@@ -96,6 +96,7 @@ def preparation_page(
         "notice_remark": _notice_remark(page, len(waiting_lines)),
         "packet_remark": _packet_remark(page, letters.values()),
         "point_field": PointForm.base_fields["point"],
+        "ground_field": PointForm.base_fields["ground"],
         "next_number": _next_number(page),
         "remarks": remarks(meeting, page.parts) if meeting.status in UNDER_WAY else [],
         "flagged_files": [file for file in flagged(uploads) if may_read(request.user, file.stored)],

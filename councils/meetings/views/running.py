@@ -7,11 +7,13 @@ from typing import Any
 from django.contrib import messages
 from django.core.exceptions import ValidationError
 from django.http import HttpRequest, HttpResponse
+from django.urls import reverse
 from django.utils import timezone
 from django.views.decorators.http import require_POST
 
 from common.views import answer_form, go_to
 from councils.agenda import agenda
+from councils.letters import queries as letters
 from councils.meetings.chairs import chair_context
 from councils.meetings.forms.meetings import CloseMeetingForm, ExceptionForm
 from councils.meetings.forms.running import BeginForm, SettleForm
@@ -21,7 +23,7 @@ from councils.meetings.services import outcomes
 from councils.meetings.services.attendance import record_presence
 from councils.meetings.views.frame import MeetingPage, Roster
 from councils.meetings.views.steps import MeetingFormView, find_meeting
-from councils.models import Meeting, MeetingStatus, Minutes, Outcome, Result
+from councils.models import Meeting, MeetingStatus, Method, Minutes, Outcome, Result
 from councils.models.votes import APPROVALS
 from organization import rules
 from web.forms import ReasonForm
@@ -124,8 +126,17 @@ class UndoOutcomeView(MeetingFormView):
             of_proposal = "案件の結果と、記録票に記載した日付、諮問番号および条件も取り消し、所管課に通知します。"
         return (
             f"「{outcome.item}」の結果「{outcome.phrase}」を取り消します。{of_proposal}"
-            "取消しとその理由は、変更履歴に残ります。取消し後に、正しい結果を記録してください。"
+            "つぎの画面に現在の内容が入るので、誤りを修正して記録してください。取消しとその理由は、変更履歴に残ります。"
         )
+
+    @property
+    def warning(self) -> str:
+        if not letters.published().filter(item=self.object.item).exists():
+            return ""
+        return "公開中の答申書は、取り消すと公表ページから外れます。結果を変更した場合は、答申書を訂正して改めて公開します。"
+
+    def get_next_url(self, result: Any) -> str:
+        return reverse("run_meeting", args=[self.meeting.pk], query={"again": self.object.item_id})
 
     def get_breadcrumbs(self) -> list[str]:
         return [str(self.meeting), self.get_back_url()]
@@ -176,6 +187,7 @@ def day_page(request: HttpRequest, meeting: Meeting, *, roster: Roster | None = 
             has_open_items=False,
         ),
         "has_open_items": has_open_items,
+        "open_items": sum(line.outcome is None for line in page.lines),
         "lacks_quorum": fewest < (needed or 0) and not is_unrecorded,
         "is_unrecorded": is_unrecorded,
         "members": len(roll),
@@ -200,9 +212,28 @@ def _settle_form(request: HttpRequest, meeting: Meeting, *, bound: bool = True) 
     data = (request.POST or None) if bound else None
     parts = agenda.read(meeting) if data is not None else _open_parts(meeting)
     waiting = [line.item for part in parts for line in part.lines if line.outcome is None]
-    current = [item for item in waiting if item.begun_at] or waiting[:1]
-    initial = {"items": [item.pk for item in current]}
+    undone = [item for item in waiting if hasattr(item, "outcome")]
+    named = [item for item in undone if str(item.pk) == request.GET.get("again")]
+    current = named or [item for item in waiting if item.begun_at] or waiting[:1]
+    initial: dict[str, object] = {"items": [item.pk for item in current]}
+    if len(current) == 1 and current[0] in undone:
+        initial |= _undone_values(current[0].outcome)
+        if named:  # only the page that follows 訂正 has the verdict chosen
+            initial["result"] = current[0].outcome.result
     return SettleForm(data, parts=parts, meeting=meeting, initial=initial)
+
+
+def _undone_values(outcome: Outcome) -> dict[str, object]:
+    """Return what was entered for an undone result, so that only the mistake is typed again."""
+    values: dict[str, object] = {name: getattr(outcome, name) for name in ("conditions", "opinion", "dissent")}
+    values |= {"is_repeated": True, "taken_at": outcome.taken_at, "method": Method.NONE}
+    # A phrase that the application gave would contradict another result.
+    if outcome.result != Result.CONTINUED and outcome.phrase not in (outcome.get_result_display(), outcome.label):
+        values["phrase"] = outcome.phrase
+    if outcome.vote is not None:
+        values |= {name: getattr(outcome.vote, name) for name in ("method", "extent", "in_favour", "against")}
+        values["taken_at"] = outcome.taken_at or outcome.vote.taken_at
+    return values
 
 
 def _open_parts(meeting: Meeting) -> list[agenda.Part]:

@@ -133,7 +133,7 @@ class UndoOutcomeView(MeetingFormView):
     def warning(self) -> str:
         if not letters.published().filter(item=self.object.item).exists():
             return ""
-        return "公開中の答申書は、取り消すと公表ページから外れます。結果を変更した場合は、答申書を訂正して改めて公開します。"
+        return "公開中の答申書は、取り消すと公表ページから外れます。内容を変更したら、答申書も訂正してください。"
 
     def get_next_url(self, result: Any) -> str:
         return reverse("run_meeting", args=[self.meeting.pk], query={"again": self.object.item_id})

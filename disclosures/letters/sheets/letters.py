@@ -59,7 +59,7 @@ def context(values: Mapping[str, Any], layout: Mapping[str, Any], baseline: obje
         "sections": [{"is_numbered": one.get("number", True), "columns": (), **one} for one in wording["sections"]],
     }
     words = empty | dict(values)
-    sections = [one for one in guidance.with_guidance(words) if one["text"].strip()]
+    sections = [section for section in guidance.with_guidance(words) if section["text"].strip()]
     head = None
     if "receipt" in words:  # earlier letters print as they did, without the letterhead
         contact = [one["text"] for one in sections if one["key"] == drafting.CONTACT]

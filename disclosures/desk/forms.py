@@ -244,7 +244,7 @@ class RowsForm(LetterForm):
     def _add_fields(self, place: int, known: defaults.Defaults, names: Iterator[str]) -> Iterator[str]:
         line, name = self.lines[place], f"line_{place}"
         fact = self.printed.get(said := _split(line)[1])
-        value_fields = [VALUE + one for one in values.names_in(self.words, line) if VALUE + one in self.fields]
+        value_fields = [VALUE + key for key in values.names_in(self.words, line) if VALUE + key in self.fields]
         yield from value_fields
         for blank in self._blanks_in(line):
             self.fields[name := next(names)].initial = known.of(blank)
@@ -289,7 +289,7 @@ class RowsForm(LetterForm):
         shown = {"number", _PURPOSE, *([_EXECUTION] if self.lines else [])}
         texts = others | {f"text_{key}": None for key in self.keys if has_all and self.drafted[f"text_{key}"]}
         for name in (name for name in texts if name not in shown):
-            names = [name, *(one for one, text_field in self.value_fields.items() if text_field == name)]
+            names = [name, *(field for field, text_field in self.value_fields.items() if text_field == name)]
             found.append(self._row(str(self[name].label), "" if name in others else given.get(name, ""), "", names))
         return found
 

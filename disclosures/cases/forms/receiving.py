@@ -168,7 +168,7 @@ class ReceiveRequestForm(PersonFields, RequestForm):
         self.reveal("kind", "disclosed", [RequestKind.CORRECTION, RequestKind.SUSPENSION])
         who = self.fields["requester_kind"]
         kinds = list(who.queryset)
-        self.reveal("requester_kind", "principal", [one.pk for one in kinds if one.is_representative])
+        self.reveal("requester_kind", "principal", [kind.pk for kind in kinds if kind.is_representative])
         who.initial = next((one.pk for one in kinds if not one.is_representative), None)
         self.fields["department"] = asked = ReferRequestForm(on=today).fields["first"]
         asked.label, asked.required, asked.help_text = "照会する課", False, "選択すると、受付と同時に照会します。"

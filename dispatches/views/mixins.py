@@ -82,11 +82,13 @@ class IssueMixin(ServiceFormView):
             return ""
         sent = self.request.POST
         if self.request.method != "POST":
-            is_left = self.request.GET.get(ISSUING) == LEFT and self.standing.may_issue
-            return LEFT if is_left else PRINT
+            return LEFT if self.opens_as_left() and self.standing.may_issue else PRINT
         if "sending" in sent or ISSUING not in sent:
             return ""
         return LEFT if sent[ISSUING] == LEFT else PRINT
+
+    def opens_as_left(self) -> bool:
+        return self.request.GET.get(ISSUING) == LEFT
 
     @property
     def prints(self) -> bool:

@@ -26,7 +26,7 @@ from incidents.cases.views.similar import similar_panel
 from incidents.desk.bends import BENDS
 from incidents.desk.paper_form import WritePaper
 from incidents.duties.steps import OPEN_ONLY
-from incidents.models import Statement, StatementStatus, TimelineEvent
+from incidents.models import Statement, StatementKind, StatementStatus, TimelineEvent
 from incidents.statements.checks import missing_parts, needs_wording
 from incidents.statements.form_items import other_organ
 from incidents.statements.paper_kind import STATEMENTS, stored_statement
@@ -87,7 +87,24 @@ class IncidentDesk(Desk[Statement]):
             remember(stored_statement, draft, draft.pk)
 
     def get_steps(self) -> list[Step]:
-        return [self._with_approval_wait(step) for step in self._led_steps()]
+        return [self._with_left_link(self._with_approval_wait(step)) for step in self._led_steps()]
+
+    def _with_left_link(self, step: Step) -> Step:
+        """Offer a 速報 that was made on the Commission's site its own way, before any text is written."""
+        if not (self.may_issue and step.is_open):
+            return step
+        if step.paper and step.paper.status == StatementStatus.DRAFT:
+            kind = step.paper.kind
+            law = step.paper.law
+        elif step.button:
+            kind = step.button.fields.get("kind")
+            law = step.button.fields.get("law")
+        else:
+            return step
+        if kind != StatementKind.PROMPT:
+            return step
+        url = reverse("draft_statement", args=[self.case.pk], query={ISSUING: LEFT, "law": law})
+        return replace(step, links=[*step.links, Link("既に報告した", url)])
 
     def _with_approval_wait(self, step: Step) -> Step:
         paper = step.paper
@@ -95,13 +112,11 @@ class IncidentDesk(Desk[Statement]):
             return step
         url = f"{self.paper_url(paper)}&{_ISSUE}=1"
         events = []
-        links = list(step.links)
         if self.may_issue and STATEMENTS.may_go_first(paper):
             events.append(Link("決裁を待たずに発出する", url))
-            links.append(Link("既に送付した書類を登録", f"{self.issue_url(paper)}?{ISSUING}={LEFT}"))
         if self.may_issue and other_organ(paper):
             events.append(Link("実施機関で決裁された", url))
-        return replace(step, links=links, wait=Wait(f"{step.title}の決裁を待っています", events=events))
+        return replace(step, wait=Wait(f"{step.title}の決裁を待っています", events=events))
 
     def _only_waits(self, step: Step | None) -> bool:
         """Return whether the paper that was asked for is with its approver, and no form of it was asked for."""

@@ -25,6 +25,16 @@ def day_at_issue(paper_day: date) -> date:
     return today if paper_day < today and approval_mode() == Mode.IN_APPLICATION else paper_day
 
 
+def has_left(statement: Statement, dispatch: Dispatch) -> bool:
+    """Return whether the user has said that this draft went out on its date (`departures.note_departure`)."""
+    return bool(dispatch.options.get("sent_on") == str(statement.paper_day))
+
+
+def facts_day(statement: Statement, dispatch: Dispatch) -> date:
+    """Return the day whose facts a draft must tell."""
+    return statement.paper_day if has_left(statement, dispatch) else day_at_issue(statement.paper_day)
+
+
 def dated(statement: Statement, day: date) -> Statement:
     """A copy, not to be saved."""
     moved = copy(statement)

@@ -13,6 +13,7 @@ from common.wareki import BLANK, PartialDate
 from dispatches.kinds import Description, LayoutUse, Options, PaperKind
 from dispatches.models import Dispatch, Way
 from dispatches.papers import PaperStatus
+from dispatches.services.rows import of_draft
 from history.facts import ChangedFact, Fact
 from history.writing import Actor
 from incidents.audiences.messages import COMMISSION
@@ -25,7 +26,7 @@ from incidents.publication.services.publishing import is_published, publish_anno
 from incidents.publication.wording import FOR_OUTSIDE, is_bare, public_words
 from incidents.statements import form_items, services, typed_texts
 from incidents.statements.cautions import cautions_of
-from incidents.statements.changes import DATE_SECTION, changes_of, dated, day_at_issue, head_facts
+from incidents.statements.changes import DATE_SECTION, changes_of, dated, facts_day, head_facts
 from incidents.statements.checks import behind_the_facts, finished_page, known_day
 from incidents.statements.joint_releases import incidents_of
 from incidents.statements.merging import refreshed
@@ -80,10 +81,10 @@ class Statements(PaperKind):
         return reverse("view_incident", args=[dispatch.case], query={"paper": dispatch.row})
 
     def facts(self, row: Statement) -> list[Fact]:
-        return head_facts(dated(row, day_at_issue(row.paper_day)))
+        return head_facts(dated(row, facts_day(row, of_draft(self, row))))
 
     def changes(self, row: Statement, dispatch: Dispatch) -> list[ChangedFact]:
-        return changes_of(row, dispatch, day_at_issue(row.paper_day))
+        return changes_of(row, dispatch, facts_day(row, dispatch))
 
     def changes_since_issue(self, row: Statement) -> list[ChangedFact]:
         return changes_since(row)

@@ -41,7 +41,7 @@ from incidents.publication.services.postings import take_down_outdated
 from incidents.publication.services.publishing import require_not_held
 from incidents.publication.wording import FOR_OUTSIDE
 from incidents.statements import form_items
-from incidents.statements.changes import DATE_SECTION, changes_of, day_at_issue, head_facts
+from incidents.statements.changes import DATE_SECTION, changes_of, facts_day, head_facts
 from incidents.statements.checks import (
     FactsChanged,
     WrongIssueDay,
@@ -252,7 +252,8 @@ def refresh_statement(statement: Statement, *, on: date, actor: Actor) -> Statem
 def take_facts(statement: Statement, actor: Actor) -> None:
     """For `refresh_dispatch`. Raises NoLongerDraft, OtherLayout, SectionRefused."""
     row = _locked(statement, actor, "redraft_section")
-    day, dispatch = day_at_issue(row.paper_day), _dispatch(row)
+    dispatch = _dispatch(row)
+    day = facts_day(row, dispatch)
     require_same_sections(row, day)
     row.paper_day = day
     for fact in head_facts(row):
@@ -321,6 +322,8 @@ def issue_statement(
     if facts_checked:
         row = refresh_statement(row, on=on, actor=actor)
     _require_fit(row, issued_on, on)
+    if particulars.paper_day == row.paper_day != on and (found := _changes(row, row.paper_day)):
+        raise FactsChanged(found)  # its text tells what happened after it left
     if row.kind == StatementKind.NOTICE:
         row.coverage = addressed_by(row, persons, reach)
     particulars, drafted_day = replace(particulars, way=particulars.way or means), row.paper_day
@@ -384,7 +387,7 @@ def _require_fit(row: Statement, issued_on: date, on: date) -> None:
     require_fit(row)
     if refusal := undecided_heads(row, on):
         raise refusal
-    if found := _changes(row, day_at_issue(row.paper_day)):
+    if found := _changes(row, facts_day(row, _dispatch(row))):
         raise FactsChanged(found)
     require_same_figures(row)
 

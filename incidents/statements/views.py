@@ -1,5 +1,6 @@
 """事故の書類のページ: drafted, read, edited, issued, compared; and their panel on the page of the case."""
 
+from datetime import date
 from typing import Any
 
 from django import forms
@@ -13,9 +14,11 @@ from django.utils.functional import cached_property
 from django.views.decorators.cache import cache_control
 from django.views.decorators.http import require_GET
 
-from common.explicit_answers import ask, yes_or_no
+from common.explicit_answers import ask, was_asked, yes_or_no
 from common.repeated_reads import shares_reads
 from common.views import go_to
+from dispatches.forms import ISSUING, LEFT, left_fields
+from dispatches.models import Mode, approval_mode
 from dispatches.services.approvals import Standing
 from dispatches.steps import SUBMIT
 from dispatches.views.mixins import IssueMixin, SubmitMixin
@@ -26,8 +29,9 @@ from incidents.models import LEAK_REPORTS, Incident, IncidentStatus, Statement, 
 from incidents.publication.postings import is_postable_sequel, possible_names
 from incidents.publication.services.publishing import published_with
 from incidents.publication.wording import FOR_OUTSIDE, is_bare, public_words
-from incidents.statements import completeness, form_items, services
+from incidents.statements import completeness, departures, form_items, services
 from incidents.statements.cautions import cautions_of
+from incidents.statements.changes import changes_of, has_left
 from incidents.statements.checks import (
     NotJoinable,
     has_letterhead,
@@ -45,13 +49,17 @@ from incidents.statements.sheets import code_of
 from organization import rules
 from organization.municipality import organ_name
 from web.editing import ActionView, ServiceFormView, ServiceView
-from web.forms import ReasonForm
+from web.forms import ReasonForm, StepForm, token_field
 from web.obstacles import Obstacle
 from web.refusals import refuse_output
 from web.sheets import sheet_html, sheet_pdf
 from web.word import sheet_word
 
 _ACTIONS = ["complete_statement", "edit_statement", "redraft_section", "issue_statement", "drop_statement"]
+_PAST_DAY = (
+    "過去の日付にはできません。既に送付した書類は、日付を戻して保存し、"
+    "事故のページの「既に報告した」または「既に送付した書類を登録」で、送付した日を入力してください。"
+)
 _unkept = cache_control(private=True, no_store=True)  # a browser's copy would outlast the 廃棄
 
 
@@ -81,12 +89,38 @@ class DraftStatementView(IncidentFormView):
     submit_label = "下書き作成"
     success_message = "事故の内容から下書きを作成しました。"
     error_fields = {NotJoinable: "others"}
+    is_left = False
 
     def get_initial(self) -> dict[str, Any]:
         return {name: self.request.GET.get(name, "") for name in ("kind", "law", "is_voluntary")}
 
+    def setup(self, request: HttpRequest, *args: Any, **kwargs: Any) -> None:
+        """With `?issuing=left` it begins a 速報 that was made elsewhere, by its day and way."""
+        super().setup(request, *args, **kwargs)
+        if request.GET.get(ISSUING) == LEFT:
+            self.is_left = True
+            self.heading = "報告済みの速報の登録"
+            self.submit_label = "報告した内容の確認へ"
+            self.success_message = "報告した日の時点の内容で、速報を作成しました。"
+
+    def get_form(self, form_class: Any = None) -> Any:
+        if not self.is_left:
+            return super().get_form(form_class)
+        form = StepForm(self.request.POST if self.request.method == "POST" else None)
+        asked = left_fields(STATEMENTS.ways_of(Statement(kind=StatementKind.PROMPT)))
+        form.fields |= asked | {"token": token_field()}
+        return form
+
+    def perform(self, form: Any) -> Any:
+        if not self.is_left:
+            return super().perform(form)
+        law = self.request.GET.get("law", "")
+        return departures.begin_left_report(self.object, law=law, on=self.today, actor=self.user, **form.arguments())
+
     def get_next_url(self, result: Any) -> Any:
         """Its further steps are at the desk, which first asks for the wording of a paper for outside."""
+        if self.is_left:
+            return paper_url(result.incident, result)
         return paper_url(result.incident, result) if needs_wording(result) or "lead_on" in self.request.POST else result
 
 
@@ -201,6 +235,19 @@ class EditStatementView(StatementView, ServiceFormView):
     def form_options(self) -> dict[str, Any]:
         return {"sections": sections_to_edit(self.object), "has_letterhead": has_letterhead(self.object)}
 
+    def get_form(self, form_class: Any = None) -> Any:
+        form = super().get_form(form_class)
+        ask(form.fields["paper_day"], required=False)
+        return form
+
+    def validate(self, form: Any) -> bool:
+        """A past date would give way to the day of issue unnoticed. A released POST may still name one."""
+        if form.is_valid() and was_asked(form, "paper_day") and approval_mode() == Mode.IN_APPLICATION:
+            day = form.cleaned_data["paper_day"]
+            if day < self.today and day != self.object.paper_day:
+                form.add_error("paper_day", _PAST_DAY)
+        return bool(form.is_valid())
+
     def perform(self, form: Any) -> Statement:
         return rewrite_statement(self.object, on=self.today, actor=self.user, **form.arguments())
 
@@ -219,6 +266,10 @@ class CompleteStatementView(SubmitMixin, WordedStatementView):
     @cached_property
     def standing(self) -> Standing | None:
         return Standing.of(STATEMENTS, self.object) if self.object.pk else None
+
+    @property
+    def has_left(self) -> bool:
+        return self.standing is not None and has_left(self.object, self.standing.dispatch)
 
     def page_context(self, form: Any) -> dict[str, Any]:
         fragment = sheet_html(code_of(self.object), self.object)
@@ -255,6 +306,7 @@ class IssueStatementView(IssueMixin, WordedStatementView):
     heading = "書類の発出"
     submit_label = "発出"
     template_name = "incidents/issue_statement.html"
+    is_recomposed = False
 
     def get_form(self, form_class: Any = None) -> Any:
         """What its sending will publish is settled with the paper."""
@@ -271,6 +323,39 @@ class IssueStatementView(IssueMixin, WordedStatementView):
             form.fields["posts"] = ask(self._posting_question(), required=SUBMIT not in form.data)
             form.needed = form.needed | {"posts"}
         return form
+
+    def opens_as_left(self) -> bool:
+        return super().opens_as_left() or has_left(self.object, self.standing.dispatch)
+
+    def perform(self, form: Any) -> Any:
+        """Where the facts of the typed day were others, the text is composed anew and shown before it is kept."""
+        day = self.particulars.sent_on
+        if not (self.has_left and day and self._needs_facts_of(day)):
+            return super().perform(form)
+        self.is_recomposed = True
+        way = self.particulars.way
+        return departures.note_departure(self.object, sent_on=day, means=way, on=self.today, actor=self.user)
+
+    def _needs_facts_of(self, day: date) -> bool:
+        """An approval that was given here, and that the paper needs, is not voided on the way."""
+        if self.standing.mode == Mode.IN_APPLICATION and not STATEMENTS.may_go_first(self.object):
+            return False
+        is_possible = STATEMENTS.case_began_on(self.object) <= day <= self.today
+        return is_possible and bool(changes_of(self.object, self.standing.dispatch, day))
+
+    def finish(self, result: Any) -> Any:
+        if not self.is_recomposed:
+            return super().finish(result)
+        messages.warning(
+            self.request, "未登録です。送付した日の時点の内容に改めました。確認して、もう一度押してください。"
+        )
+        return paper_url(result.incident, result)
+
+    def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
+        context = super().get_context_data(**kwargs)
+        if self.route and self.object.kind == StatementKind.PROMPT:
+            context.pop("left_url", None)  # its step at the desk has 既に報告した
+        return context
 
     def _posting_question(self) -> forms.Field:
         field = yes_or_no("公表ページへの掲載", yes="この続報の全文を掲載する", no="掲載しない")

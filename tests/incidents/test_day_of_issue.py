@@ -4,17 +4,19 @@ from datetime import timedelta
 
 import pytest
 from django.urls import reverse
-from lxml import html
 
 from dispatches.models import Approval
 from dispatches.previews import dated_preview
 from dispatches.services.approvals import Standing
-from incidents.models import Statement, StatementKind
+from history.writing import SYSTEM
+from incidents.models import Measure, Statement, StatementKind
+from incidents.statements.composition import DONE
 from incidents.statements.paper_kind import STATEMENTS
 from tests.dispatches import desk as approval
+from tests.incidents.pages import boxes
 from tests.incidents.test_desk import TODAY, _people, leak, opened, press, send
-from tests.incidents.test_statements import complete, drafted
-from tests.upgrade.finishing import values_of
+from tests.incidents.test_statements import complete, drafted, texts
+from tests.upgrade.finishing import words
 from tests.wards import shared
 
 pytestmark = pytest.mark.django_db
@@ -23,26 +25,50 @@ EARLIER = TODAY - timedelta(days=2)
 _rows, people = shared(_people)
 
 
-def test_a_prompt_report_that_left_before_it_was_drafted_is_entered_with_its_true_day(people):
+def with_a_measure_done_today():
+    incident = leak()
+    Measure(incident=incident, text="宛先を2人で確認する。", done_on=TODAY).save_as(SYSTEM, action="edit_measures")
+    return incident
+
+
+def test_a_report_that_has_left_begins_with_its_day_and_tells_nothing_later(people):
     approval.choose()
     office, _ = people
-    incident = leak()
-    press(office, incident, "保存して決裁依頼", number="第1号", text_finder="受信者")
-    (url,) = opened(office, incident).xpath("//a[.='既に送付した書類を登録']/@href")
-    page = html.fromstring(office.get(url).text)
-    (button,) = page.xpath("//main//button[.='送付済みとして登録']")
-    served = values_of(page.get_element_by_id("page-form"), button) | {"means": "form"}
-    for day, words in (
-        (TODAY + timedelta(days=1), "までの日に"),
-        (TODAY - timedelta(days=9), "より前には送付できません"),
-    ):
-        assert words in office.post(url, served | {"sent_on": day}).text
+    incident = with_a_measure_done_today()
+    (url,) = opened(office, incident).xpath("//a[.='既に報告した']/@href")
+    served = boxes(office, url) | {"means": "form"}
+    assert "までの日に" in office.post(url, served | {"sent_on": TODAY + timedelta(days=1)}).text
+    assert "より前には" in office.post(url, served | {"sent_on": TODAY - timedelta(days=9)}).text
     assert office.post(url, served | {"sent_on": EARLIER}).status_code == 303
+    press(office, incident, "保存して確認", number="第1号", text_finder="受信者")
+    assert "送付した内容として保管します" in words(opened(office, incident))
+    press(office, incident, "送付済みとして登録")
 
     report = Statement.objects.get()
     incident.refresh_from_db()
     assert [report.paper_day, report.issued_on, report.sent_on, incident.reported_on.start] == [EARLIER] * 4
+    assert DONE not in texts(report)["measures"]
     assert approval.dispatch_of(report).approval == Approval.REQUESTED
+
+
+def test_a_draft_of_today_is_composed_anew_for_its_true_day_and_cannot_be_backdated_in_the_editor(people):
+    approval.choose()
+    office, _ = people
+    incident = with_a_measure_done_today()
+    press(office, incident, "保存して決裁依頼", number="第1号", text_finder="受信者")
+    report = Statement.objects.get()
+    assert DONE in texts(report)["measures"]
+    editor = reverse("edit_statement", args=[incident.pk, report.pk])
+    backdated = boxes(office, editor) | {"paper_day": EARLIER, "paper_day-asked": "1"}
+    assert "過去の日付にはできません" in office.post(editor, backdated).text
+
+    url = reverse("issue_statement", args=[incident.pk, report.pk], query={"issuing": "left"})
+    assert office.post(url, boxes(office, url) | {"sent_on": EARLIER, "means": "form"}).status_code == 303
+    assert Statement.objects.get().issued_on is None
+    press(office, incident, "送付済みとして登録")
+    report = Statement.objects.get()
+    assert (report.paper_day, report.sent_on) == (EARLIER, EARLIER)
+    assert DONE not in texts(report)["measures"]
 
 
 def test_a_day_before_the_approval_is_refused_and_a_released_post_is_still_moved(people):

@@ -1,0 +1,62 @@
+"""Composes the draft of a paper that has already left as of the day on which it did."""
+
+from datetime import date
+from uuid import UUID
+
+from django.core.exceptions import ValidationError
+from django.db import transaction
+
+from common.wareki import format_date
+from dispatches import kinds
+from dispatches.services import approvals, issues
+from dispatches.services.rows import describe, of_draft, save
+from history.writing import Actor
+from incidents.models import Incident, Statement, StatementKind, StatementStatus
+from incidents.statements import services
+from incidents.statements.checks import known_day, require_same_sections
+from organization import rules
+
+_ACTION = "edit_statement"
+
+
+@transaction.atomic
+def begin_left_report(
+    incident: Incident, *, law: str, sent_on: date, means: str, token: UUID, on: date, actor: Actor
+) -> Statement:
+    """Return the 速報's draft, a new one if there is none, as of `sent_on`."""
+    _require_possible(incident, sent_on, on)
+    kind = StatementKind.PROMPT
+    draft = incident.statements.filter(kind=kind, law=law, status=StatementStatus.DRAFT).order_by("pk").last()
+    if draft is None:
+        draft = services.draft_statement(incident, kind=kind, law=law, paper_day=sent_on, token=token, actor=actor)
+    return note_departure(draft, sent_on=sent_on, means=means, on=on, actor=actor)
+
+
+@transaction.atomic
+def note_departure(statement: Statement, *, sent_on: date, means: str, on: date, actor: Actor) -> Statement:
+    """Date a draft `sent_on`, and hold it to that day's facts until it is issued. What a person wrote stays."""
+    kind = kinds.get(statement.PAPER_KIND)
+    row: Statement = kind.lock(statement.pk)
+    rules.require(actor, _ACTION, row.incident)
+    issues.require_draft(row)
+    _require_possible(row.incident, sent_on, on)
+    require_same_sections(row, sent_on)
+    row.store_as(actor, action=_ACTION, paper_day=sent_on)
+    approvals.void(kind.code, row, actor=actor, action=_ACTION)
+    dispatch = of_draft(kind, row)
+    dispatch.options = {"sent_on": str(sent_on), "means": means}
+    describe(dispatch, row, dispatch.options)
+    save(dispatch, actor, _ACTION)
+    services.take_facts(row, actor)
+    row = kind.get(row.pk)
+    approvals.note_facts(kind.code, row, actor=actor, action=_ACTION)
+    return row
+
+
+def _require_possible(incident: Incident, sent_on: date, on: date) -> None:
+    if sent_on > on:
+        raise ValidationError({"sent_on": f"送付した日は、本日（{format_date(on)}）までの日にしてください。"})
+    first = known_day(incident).start
+    if first and sent_on < first:
+        words = f"この書類は、{format_date(first)}より前には送付できません。送付した日を確認してください。"
+        raise ValidationError({"sent_on": words})

@@ -39,7 +39,9 @@ def letter_cells(
     )
     rows = rows.with_dispatch().select_related("consultation__body", "item__meeting__body", "upload", "publication")
     # A correction's draft comes after the letter that it is to replace, and takes its place here.
-    letters = {letter.consultation_id: letter for letter in rows if may_write or not letter.is_draft}
+    letters: dict[int | None, CouncilLetter] = {
+        letter.consultation_id: letter for letter in rows if may_write or not letter.is_draft
+    }
     cells = {}
     for line in lines:
         letter = letters.get(line.item.consultation_id)

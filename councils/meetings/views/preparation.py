@@ -84,7 +84,6 @@ def preparation_page(
         **_attendance(meeting),
         **_orders(page.parts, chosen),
         "parts": agenda_rows(page.parts, papers, letters),
-        "has_items": bool(page.lines),
         "offers_first": not (page.lines or roster or waiting["chosen"]),
         "stale": stale,
         "changes": changes,

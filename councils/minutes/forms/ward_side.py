@@ -24,7 +24,7 @@ class OfferField(forms.MultipleChoiceField):
         choices = [(title, title) for title in dict.fromkeys(titles)]
         super().__init__(label=label, choices=choices, required=False, widget=forms.CheckboxSelectMultiple)
 
-    def valid_value(self, value: Any) -> bool:
+    def valid_value(self, value: str) -> bool:
         return True
 
 

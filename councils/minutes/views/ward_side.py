@@ -1,7 +1,5 @@
 """The page on which 区側の出席者 and the items' explainers are entered."""
 
-from typing import Any
-
 from django.contrib import messages
 from django.http import HttpResponse
 
@@ -20,7 +18,7 @@ class NameWardSideView(MeetingFormView):
     service = name_ward_speakers
     heading = localize_lazy("区側の出席者と説明者")
 
-    def succeed(self, result: Any) -> HttpResponse:
+    def succeed(self, result: None) -> HttpResponse:
         settled = Minutes.objects.filter(meeting=self.object, settled_on__isnull=False).first()
         if settled and (outdated_explainers(settled) or "ward_side" in outdated_headings(settled)):
             words = "確定した会議要録は、変更していません。会議要録のページで、反映または訂正を行ってください。"

@@ -507,13 +507,13 @@ class RedecideForm(DocumentsForm):
             "notified_on": appeal.new_notified_on,
             "withheld": [
                 {
-                    "document": numbers.get(one.document, ""),
-                    "part": one.part,
-                    "ground": str(one.ground.pk) if one.ground else "",
-                    "reason": one.reason,
+                    "document": numbers.get(part.document, ""),
+                    "part": part.part,
+                    "ground": str(part.ground.pk) if part.ground else "",
+                    "reason": part.reason,
                 }
-                for one in parts
-                if one.document is None or one.document in numbers
+                for part in parts
+                if part.document is None or part.document in numbers
             ],
         }
 

@@ -261,7 +261,8 @@ class RequestsToFinish(TaskSource):
         if step and isinstance(step.wait, RequestWait):
             return _as_wait(self.line(row, since=since, detail=step.note), step.wait, self.day)
         if step:
-            return self.line(row, verb=verb_of(step.code, step.name), since=since)
+            button = "送付を登録" if step.code == StepCode.SEND else self.button
+            return self.line(row, verb=verb_of(step.code, step.name), since=since, button=button)
         for lapsed in steps:
             if lapsed.is_open and isinstance(lapsed.wait, RequestWait):
                 return _as_wait(self.line(row, since=since), lapsed.wait, self.day)

@@ -112,7 +112,7 @@ BENDS = (
     Bend("remove_outcome", "通知する前に、取下げまたは延長が必要になった", "未送付の決定の取消し",
          lambda now: [one for one in _unused(now) if one in _untold(now)]),
     Bend("look_at_requester", "請求者が転居した、氏名や住所を誤って入力した", "請求者の氏名・住所の編集",
-         lambda now: "edit_requester" in now.may),
+         lambda now: "edit_requester" in now.may, "?for=edit"),
     Bend("report_authority_loss", "代理人が資格を失った", "資格喪失の届出", lambda now: may_lose_authority(now.case)),
     Bend("record_death", "本人が死亡した", "本人の死亡の登録", lambda now: not now.case.lapsed_on),
     Bend("revoke_death", "死亡を誤って登録した", "死亡の登録の取消し", lambda now: bool(now.case.death_known_on)),

@@ -287,6 +287,17 @@ def test_postage_that_was_not_needed_is_refunded_and_a_payment_is_entered_once(o
     assert (officer.figures(), officer.chip()) == ([1, 12, 120], "終了")
 
 
+def test_copies_go_to_where_the_requester_has_moved(officer):
+    officer.notify("sending")
+    officer.record("費用が届いた", "費用の受領を登録")
+    shown = officer.press("請求者が転居した", "表示")
+    officer.visitor.press(shown, shown.primary()[0], {"address": "見本市転居先町1-1"})
+    assert "住所が変わりました" in officer.step()
+    label = officer.printed("宛名を印刷")
+    assert (fold("見本市転居先町1-1") in label, fold(PERSON["address"]) in label) == (True, False)
+    assert "請求者の住所を変更しました" in words_of(officer.page().root.get_element_by_id("course"))
+
+
 def test_the_cost_follows_typed_sheets_in_one_press(officer):
     officer.notify()
     officer.let_pass(5)

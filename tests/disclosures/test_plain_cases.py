@@ -109,6 +109,9 @@ def test_copies_on_paper_have_no_step_and_only_withheld_parts_bring_the_offer_to
     assert later_steps(w, case) == ["決定の通知", "開示の実施", "終了"]
     notified(again(case), kind=OutcomeKind.PARTIAL)
     assert "画面で墨塗りをする" in desk(w, case).response.text
+    assert "墨塗りした写しを用意します" in desk(w, case).response.text
+    reminder = words_of(press(w, desk(w, case), "請求者が来庁した").root.get_element_by_id("withheld"))
+    assert reminder == "開示しない部分（1か所）を墨塗りした写しで実施します。 文書1 相談に同席した人の氏名"
     full = notified(documented(received(), Found("相談票", 2)))
     assert "画面で墨塗りをする" not in desk(w, full.case).response.text
 

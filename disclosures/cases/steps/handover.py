@@ -16,10 +16,12 @@ from disclosures.execution.plans import REVIEW_AFTER, Plan, Stage
 from disclosures.execution.services.executing import CONTESTED, earliest, why_not_executable
 from disclosures.kinds import RequestKind
 from disclosures.models import AT_THE_COUNTER, Appeal, Execution, Method, PaymentKind
+from disclosures.requesters.moves import has_moved_since
 from web.steps import Button, Link, Step
 
 _TITLE = "開示の実施"
 _RULED_TITLE = f"裁決に基づく{_TITLE}"
+_MOVED = "通知の後に、請求者の住所が変わりました。通知書の宛先ではなく、現在の住所に送付します。"
 _WAITS = {
     Stage.APPLICATION: RequestWait("請求者の申出を待っています", state="申出待ち", verb="申出のない請求者に連絡する"),
     Stage.VISIT: RequestWait("請求者の来庁を待っています", state="来庁待ち", verb="来庁のない請求者に連絡する"),
@@ -90,10 +92,11 @@ def with_copies_in_sending(steps: list[Step]) -> list[Step]:
         return steps
     if present.code == StepCode.SEND:
         links = [Link(copies.button.label, copies.button.url), *copies.links, *present.links]
-        note = "先に写しを作成します。画面で墨塗りをするときは、原本を添付します。"
-        merged = replace(present, note=note, links=links)
+        note = "先に写しを作成し、開示しない部分を墨塗りします。画面で墨塗りをするときは、原本を添付します。"
     else:
-        merged = replace(present, links=[*present.links, Link("画面で墨塗りをする", copies.button.url)])
+        links = [*present.links, Link("画面で墨塗りをする", copies.button.url)]
+        note = "開示しない部分を墨塗りした写しを用意します。"
+    merged = replace(present, note=present.note + note, links=links)
     return [merged if step is present else step for step in steps]
 
 
@@ -116,7 +119,11 @@ def _step(progress: Progress, title: str, plan: Plan) -> Step:
     if events:
         step = replace(step, button=Button(events[0].label, events[0].url))
     if plan.stage == Stage.SENDING:
-        links = [*events[1:], *progress.links("宛名など", "view_letter", plan.letter.pk)] if plan.letter else events[1:]
+        links = events[1:]
+        if plan.letter:
+            links = [*progress.links("宛名を印刷", "print_address", plan.letter.pk), *links]
+            if progress.compares and has_moved_since(plan.letter):
+                step = replace(step, note=step.note + _MOVED)
         title = title.replace(_TITLE, str(Method(plan.method).label))
         return replace(step, title=title, code=StepCode.SEND, links=[*_receipt(progress, plan), *links])
     until = None if plan.stage == Stage.RETURNED else plan.until

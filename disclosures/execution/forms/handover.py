@@ -20,6 +20,7 @@ from disclosures.execution.services.executing import CONTESTED, EXECUTION_FIELDS
 from disclosures.models import AT_THE_COUNTER, IdentityProof, Method, Outcome, PaymentKind
 from disclosures.redaction.check_forms import RedactionForm
 from disclosures.redaction.copies import FitCopy, UnfitCopy, fit_copy
+from disclosures.redaction.parts import basis_of
 from dispatches.models import POSTAL_WAYS
 from files.errors import FileRefused
 from files.redaction.findings import Finding
@@ -133,6 +134,12 @@ class ExecuteDisclosureForm(DocumentsMixin, RedactionForm, CaseForm):
         if early.help_text or early.errors or early.value():
             names.append(early.name)
         return [self[name] for name in names if name in self.fields]
+
+    @property
+    def withheld_parts(self) -> list[str]:
+        """Return what must be blacked out in the documents that are due."""
+        due = self.plan.due_documents
+        return [f"{row.name}　{part.text}" for row in due for part in basis_of(row.document).parts]
 
     @property
     def asks_payment(self) -> bool:

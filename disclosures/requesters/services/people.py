@@ -11,8 +11,19 @@ from django.utils import timezone
 from common.regime import Regime
 from common.repeated_reads import read_once
 from disclosures.cases import related_rows
+from disclosures.cases.services.entries import enter
 from disclosures.cases.services.rows import locked, require
-from disclosures.models import DisclosureRequest, Intake, Look, ProofKind, Proves, RequesterIdentity, SeenProof
+from disclosures.models import (
+    CaseNote,
+    DisclosureRequest,
+    Intake,
+    Look,
+    NoteKind,
+    ProofKind,
+    Proves,
+    RequesterIdentity,
+    SeenProof,
+)
 from disclosures.models.reference import Authority, authority_of
 from disclosures.requesters import birth_dates
 from disclosures.requesters.services import names
@@ -82,7 +93,11 @@ def edit_requester(
     """
     case = locked(case, actor, "edit_requester")
     case.check_lock(lock)
+    former_address = person_of(case)["address"]
     write_person(case, person, actor, "edit_requester")
+    if person.get("address", former_address).strip() != former_address and case.letters.issued().exists():
+        values = {"kind": NoteKind.OTHER, "happened_on": timezone.localdate()}
+        enter(CaseNote(case=case), actor, "edit_requester", values, {"text": "請求者の住所を変更しました。"})
     if same_as is not None:
         case.requester = same_as.requester
     return case.save_as(actor, action="edit_requester")

@@ -29,6 +29,9 @@ class LookAtRequesterView(RequestFormView):
     heading = "請求者の表示"
     submit_label = "表示"
 
+    def get_initial(self) -> dict[str, str]:
+        return {"purpose": "氏名・住所の編集"} if self.url_query.get("for") == "edit" else {}
+
     def succeed(self, result: Any) -> HttpResponse:
         """Name and address are the answer itself: no address shows them again."""
         return _shown(self.request, self.object, result)

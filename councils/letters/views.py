@@ -103,7 +103,7 @@ class DraftConsultationLetterView(MeetingPartMixin, MeetingFormView):
     def get_next_url(self, result: CouncilLetter) -> str:
         if obstacles.needs_ground(result) and result.upload_id is None:
             return reverse("choose_ground", args=[self.object.pk])
-        if result.upload_id is None and not obstacles.unfinished_text(result):
+        if result.is_opinion and result.upload_id is None and not obstacles.unfinished_text(result):
             return str(result.get_absolute_url())
         return reverse("edit_council_letter", args=[result.pk])
 

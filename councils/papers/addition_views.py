@@ -25,14 +25,14 @@ class AddToPaperView(ServiceFormView):
     def paper(self) -> MeetingPaper | None:
         return filings.open_papers(self.object).first()
 
-    def get_initial(self) -> dict[str, object]:
+    def get_initial(self) -> dict[str, str | int]:
         paper = filings.open_papers(self.object).first()
         if paper is None:
             return {"lock": 0}
         return {"addition": paper.addition, "lock": paper.lock}
 
-    def page_context(self, form: BaseForm) -> dict[str, object]:
-        context: dict[str, object] = {
+    def page_context(self, form: BaseForm) -> dict[str, MeetingPaper | str | None]:
+        context: dict[str, MeetingPaper | str | None] = {
             "paper": self.paper,
             "obstacle": filings.obstacle_to_addition(self.paper, self.user),
         }

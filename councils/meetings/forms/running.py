@@ -99,7 +99,7 @@ class SettleForm(ItemsForm):
         fitting = [result for result in Result if any(result in FITTING[kind] for kind in kinds)]
         self.fields["result"].choices = [
             ("", "選択してください"),
-            *((one.value, self._label(one)) for one in fitting),
+            *((result.value, self._label(result)) for result in fitting),
         ]
         self.has_votes = any(kind != BlockKind.REPORT for kind in kinds) or self._has_typed_vote()
         self._list_results_by_kind(fitting)
@@ -139,7 +139,7 @@ class SettleForm(ItemsForm):
             both = [Result.REPORTED, Result.CONTINUED, Result.WITHDRAWN]
             self.fields["result"].choices = [
                 ("", "選択してください"),
-                ("諮問", [(one.value, self._label(one)) for one in fitting if one not in both]),
+                ("諮問", [(result.value, self._label(result)) for result in fitting if result not in both]),
                 ("報告", [(Result.REPORTED.value, Result.REPORTED.label)]),
                 (Result.CONTINUED.value, _CONTINUED),
                 (Result.WITHDRAWN.value, Result.WITHDRAWN.label),

@@ -139,7 +139,7 @@ def test_a_consultation_goes_over_two_meetings_to_its_published_opinion_with_not
     assert [*second.papers.values_list("title", "is_ready")] == [("諮問第1号の諮問書", True)]
     decide(second, result=Result.CONDITIONAL, conditions=CONDITIONS)
 
-    press(visitor, follow_task(w.secretary, "opinions_to_draft", "答申書を作成"), "保存")
+    follow_task(w.secretary, "opinions_to_draft", "答申書を作成")
     opinion = CouncilLetter.objects.get(kind=LetterKind.OPINION)
     assert browser(w.clerk).get(opinion.get_absolute_url()).status_code == 404
     page = follow_task(w.secretary, "council_letter_drafts", "会長の確認を記録")

@@ -22,10 +22,10 @@ def cost_facts(letter: Letter, sheets: Mapping[Document, int | None]) -> dict[st
     facts = {"disc_method": "光ディスクに複写したものの交付または送付" if has_discs else ""}
     schedule = related_rows.once(letter.case, ("fees", letter.paper_day), lambda: schedule_on(letter.paper_day))
     if schedule is None or is_outside_the_act(letter.case, letter.organ):
-        facts |= guidance_facts(letter, None, "")
+        facts |= guidance_facts(letter, None)
         return facts | {"copy_cost": f"{municipality.current().name}の条例および規則の定めによります。"}
     cost = cost_of(total_of(quantities), schedule, granted_method(letter))
-    facts |= guidance_facts(letter, cost, schedule.payment)
+    facts |= guidance_facts(letter, cost)
     scope = "交付済みで変更のない文書を除き" if len(due) < len(sheets) else ""
     return facts | {
         "copy_cost": "、".join(filter(None, [scope, _cost_text(quantities, schedule), schedule.other_costs])),

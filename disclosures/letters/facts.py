@@ -134,11 +134,22 @@ def _request(letter: Letter, person: Mapping[str, str], holders: Holders) -> Fac
         "act": case.get_kind_display().removesuffix("請求"),
         "data": _DATA[case.regime],
         "subject": present_subject(case, (letter.outcome and letter.outcome.notified_on) or date.max),
+        "at_office": "事務所",
+        "extent": _extent(letter, holders),
         "disclosed_information": case.opened("information"),
         "request_article": _suspension_article(letter, holders) if case.kind == RequestKind.SUSPENSION else "",
         "transferred_from": case.transferred_from,
         "transferred_on": _day(case.transferred_on),
     }
+
+
+def _extent(letter: Letter, holders: Holders) -> str:
+    """A letter speaks only of its writer's share where another body has, or had, a part in the request."""
+    outcomes = related_rows.standing(letter.case, "outcomes")
+    is_transferred = letter.case.transferred_from or any(row.kind == OutcomeKind.TRANSFERRED for row in outcomes)
+    if is_transferred or holders.of_notices() != [letter.organ]:
+        return f"のうち、{organ_name(letter.organ)}が保有する情報について"
+    return "について"
 
 
 def _suspension_article(letter: Letter, holders: Holders) -> str:

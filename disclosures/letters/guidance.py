@@ -1,6 +1,6 @@
 """The section that tells a requester whose wish is granted what to do next (この後の手続).
 
-It repeats values of 開示の実施 and adds them up, so it is not edited: it is printed from the stored values each time.
+It adds up values of 開示の実施, so it is not edited: it is printed from the stored values each time.
 """
 
 import re
@@ -14,7 +14,7 @@ from disclosures.models import AT_THE_COUNTER, Letter, Method
 
 GUIDANCE = "guidance"
 TOTAL = "total"
-PLACES = ("post_cost", "post_unpriced", "post_payment", "visit_way", "visit_on", "visit_cost", TOTAL)
+PLACES = ("post_cost", "post_unpriced", "visit_place", "visit_on", TOTAL)
 _MARKED = re.compile(f"{values.MARK}({'|'.join([*NAMED, TOTAL])}){values.MARK}")
 
 
@@ -24,19 +24,19 @@ def granted_method(letter: Letter) -> str:
     return letter.case.wished_method if is_granted else ""
 
 
-def guidance_facts(letter: Letter, copy_cost: int | None, payment: str) -> dict[str, str]:
+def guidance_facts(letter: Letter, copy_cost: int | None) -> dict[str, str]:
     """`copy_cost` is that of the granted method, or None where it cannot be computed."""
     method = granted_method(letter)
+    if method in AT_THE_COUNTER:
+        wished_on = letter.case.wished_on
+        visit = {"visit_on": format_date(wished_on)} if wished_on else {"visit_place": "窓口"}
+        return visit | {"at_office": ""}  # what to bring is said here, and not again with the 申出
+    facts = {}
     if method == Method.SENDING and copy_cost is None:
-        return {"post_unpriced": str(Method.SENDING.label)}
-    if method == Method.SENDING:
-        return {"post_cost": f"{copy_cost:,}", "post_payment": payment}
-    if method not in AT_THE_COUNTER:
-        return {}
-    facts = {"visit_cost": f"{copy_cost:,}" if copy_cost else ""}
-    if letter.case.wished_on:
-        return facts | {"visit_on": format_date(letter.case.wished_on)}
-    return facts | {"visit_way": Method(method).label.removesuffix("（窓口）")}
+        facts["post_unpriced"] = str(Method.SENDING.label)
+    elif method == Method.SENDING:
+        facts["post_cost"] = f"{copy_cost:,}"
+    return facts
 
 
 def total_mark(facts: Mapping[str, str]) -> dict[str, str]:

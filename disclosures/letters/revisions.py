@@ -42,7 +42,7 @@ def name_earlier(letter: Letter, words: dict[str, Any]) -> None:
     if outcome.kind == OutcomeKind.REVOKED:
         words["form_label"], words["title"] = "", f"{case.get_kind_display()}に対する決定の取消通知書"
         words["lead"] = (
-            f"{format_date(case.received_on)}付けの{case.get_kind_display()}に対する{first}を、"
+            f"{format_date(case.received_on)}に受け付けた{case.get_kind_display()}に対する{first}を、"
             f"{format_date(outcome.decided_on)}に職権により取り消したので通知します。請求については、改めて決定して通知します。"
         )
         words["sections"] = [one for one in words["sections"] if one["key"] in ("subject", "appeal", "contact")]

@@ -15,7 +15,7 @@ from printing.faults import default_places
 from printing.parts import PLACE, Path, default_leaves
 from printing.prose.filling import letters
 
-_REQUEST = "name requester receipt received_on kind act data subject ward hall issuer signature office"
+_REQUEST = "name requester receipt received_on kind act data subject extent ward hall issuer signature office"
 _REQUEST_MAYBE = (
     "postcode address requester_address requester_phone principal request_article transferred_from transferred_on "
     "ward_address ward_telephone due first_due extension_days extension_article extension_reason mass_article "
@@ -23,7 +23,7 @@ _REQUEST_MAYBE = (
 )
 _DECISION = "decided_on part rest reason"
 _ABSENT = "absent_part absent_reason"
-_WISHES = "wish_granted wish_refused wish_again"
+_WISHES = "wish_granted wish_refused wish_again at_office"
 _SHOWING = f"{_DECISION} documents purpose special special_reason {_WISHES} disc_method copy_cost payment reduction"
 _HEARING = "information hearing_article hearing_head hearing_reason answer_by"
 _APPEAL = "appellant appealed appealed_kind filed_on attachments"

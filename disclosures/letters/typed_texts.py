@@ -19,7 +19,7 @@ from printing.prose.filling import letters
 _STANDARD = {
     "kind", "act", "data", "article", "request_article", "extension_article", "mass_article", "apply_article",
     "hearing_article", "ward", "hall", "issuer", "signature", "ward_address", "ward_telephone", "office", "apply_by",
-    "execute_on", "attachments", *guidance.PLACES,
+    "execute_on", "attachments", "extent", "at_office", *guidance.PLACES,
 }  # fmt: skip
 _ENTERED = [name for name in PLACES if name not in _STANDARD]
 

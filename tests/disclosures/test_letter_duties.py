@@ -199,8 +199,10 @@ def test_a_disclosing_letter_speaks_of_its_issuers_records_and_gives_the_costs(r
     for day, costs in ((ON, ["10円（全3枚で30円）", "窓口で現金"]), (ON + DAY, ["60円", "納付書", "免除"])):
         with rolled_back(str(day)):
             letter = drafted(case, paper_day=day)
-            assert "練馬区教育委員会が保有する情報について" in letters.words_of(letter)["lead"]
+            assert "開示請求について、" in letters.words_of(letter)["lead"]
             assert [words for words in costs if words not in text(letter, "execution")] == []
+    case.store_as(SYSTEM, action="load_demo", transferred_from="東京都知事", transferred_on=case.received_on)
+    assert "のうち、練馬区教育委員会が保有する情報について" in letters.words_of(drafted(case, paper_day=ON))["lead"]
 
 
 def test_the_fee_of_a_request_is_recorded_with_its_reduction_and_owed_until_it_is_paid(rows):

@@ -158,15 +158,16 @@ def test_a_value_that_is_changed_in_the_text_is_shown_or_asked_for(office):
 def test_a_notice_begins_with_the_way_that_was_granted(office):
     letter = notice(office)
     send(office, letter, value_postage="140")
-    said = "費用260円（写しの作成120円、送付140円）を納付してください。納付を確認した後に、写しを送付します。"
+    said = "費用の合計260円を納付してください。納付を確認した後に、写しを送付します。"
     assert said in paper_of(letter).partition("実施できる方法")[0]
-    assert told_by(letter).total == 260
+    assert (told_by(letter).total, paper_of(letter).count("窓口で納付")) == (260, 1)
+    assert "令和6年6月3日に受け付けた保有個人情報の開示請求について、" in paper_of(letter)
     unknown = edited(letter, execution=text(letter, "execution").replace("140円", "実費"))
     assert (told_by(unknown).total, "260円" in paper_of(unknown)) == (None, False)
     letter = notice(office, "both")
     beginning = paper_of(letter).partition("実施できる方法")[0]
-    said = ("閲覧と写しの交付は、令和6年7月1日から令和6年7月31日までの開庁日", "写しの費用は、120円です。")
-    assert [words in beginning for words in (*said, "納付", "送付")] == [True, True, False, False]
+    assert [words in beginning for words in ("窓口へお越しください", "納付", "送付")] == [True, False, False]
+    assert [paper_of(letter).count(words) for words in ("お持ち", "120円", "7月31日", "窓口で納付")] == [1, 1, 1, 1]
     assert (told_by(letter).total, "））" in paper_of(letter)) == (None, False)
 
 

@@ -119,13 +119,7 @@ def _step(progress: Progress, title: str, plan: Plan) -> Step:
     if events:
         step = replace(step, button=Button(events[0].label, events[0].url))
     if plan.stage == Stage.SENDING:
-        links = events[1:]
-        if plan.letter:
-            links = [*progress.links("宛名を印刷", "print_address", plan.letter.pk), *links]
-            if progress.compares and has_moved_since(plan.letter):
-                step = replace(step, note=step.note + _MOVED)
-        title = title.replace(_TITLE, str(Method(plan.method).label))
-        return replace(step, title=title, code=StepCode.SEND, links=[*_receipt(progress, plan), *links])
+        return _posting(progress, plan, step, events[1:])
     until = None if plan.stage == Stage.RETURNED else plan.until
     wait = replace(_WAITS[plan.stage], until=until, facts=_facts(progress, plan), events=events[1:])
     if plan.stage == Stage.PAYMENT:
@@ -136,6 +130,16 @@ def _step(progress: Progress, title: str, plan: Plan) -> Step:
         note = step.note or f"申出の期限（{day_text(plan.apply_by)}）を経過しました。"
         step = replace(step, optional=is_appealed or not plan.follows_ruling, note=note)
     return replace(step, wait=wait)
+
+
+def _posting(progress: Progress, plan: Plan, step: Step, other_events: list[Link]) -> Step:
+    links = other_events
+    if plan.letter:
+        links = [*progress.links("宛名を印刷", "print_address", plan.letter.pk), *links]
+        if progress.compares and has_moved_since(plan.letter):
+            step = replace(step, note=step.note + _MOVED)
+    title = step.title.replace(_TITLE, str(Method(plan.method).label))
+    return replace(step, title=title, code=StepCode.SEND, links=[*_receipt(progress, plan), *links])
 
 
 def _payment_wait(progress: Progress, plan: Plan, wait: RequestWait) -> RequestWait:

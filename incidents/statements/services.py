@@ -322,8 +322,7 @@ def issue_statement(
     if facts_checked:
         row = refresh_statement(row, on=on, actor=actor)
     _require_fit(row, issued_on, on)
-    if particulars.paper_day == row.paper_day != on and (found := _changes(row, row.paper_day)):
-        raise FactsChanged(found)  # its text tells what happened after it left
+    _require_nothing_later(row, particulars.paper_day, on)
     if row.kind == StatementKind.NOTICE:
         row.coverage = addressed_by(row, persons, reach)
     particulars, drafted_day = replace(particulars, way=particulars.way or means), row.paper_day
@@ -354,6 +353,12 @@ def issue_statement(
     if dispatch.replaces:
         take_down_outdated(Statement.objects.filter(pk=dispatch.replaces.row), reason=PAPER_CORRECTED, actor=actor)
     return row
+
+
+def _require_nothing_later(row: Statement, left_on: date | None, on: date) -> None:
+    """Refuse a text that tells what happened after the paper left. `set_day` does so for a draft of another date."""
+    if left_on == row.paper_day != on and (found := _changes(row, row.paper_day)):
+        raise FactsChanged(found)
 
 
 def _other_day(dispatch: Dispatch, typed: date, on: date) -> ValidationError:

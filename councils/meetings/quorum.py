@@ -23,11 +23,6 @@ def members_present(meeting: Meeting, at: time | None) -> int:
     return sum(was_there(attendance, moment) for attendance in _attendances(meeting))
 
 
-def out_of_the_room(meeting: Meeting, at: time | None) -> set[int]:
-    """The keys of the attendances that `members_present` does not count."""
-    return {one.pk for one in _attendances(meeting) if not was_there(one, at or meeting.starts_at)}
-
-
 def quorum_needed(meeting: Meeting) -> int | None:
     """定足数 of the day by the body's rule, over all members asked; None where there is none. Raises NoBodyRule."""
     members = meeting.attendances.seated().count()

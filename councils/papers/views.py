@@ -16,6 +16,7 @@ from common.views import go_to
 from councils.agenda.agenda import read
 from councils.meetings.forms.papers import DistributionDayForm, narrow_to_item
 from councils.meetings.services.distributions import record_distribution
+from councils.meetings.services.paper_numbers import renumber_papers
 from councils.meetings.services.waiting import add_missing_filing_papers
 from councils.meetings.views.preparation import preparation_page
 from councils.meetings.views.steps import (
@@ -55,11 +56,15 @@ class NumberFilePapersView(MeetingActionView):
     service = services.number_file_papers
 
     def perform(self) -> Any:
+        if "in_order" in self.request.POST:
+            return renumber_papers(self.object, actor=self.user)
         if "of_filings" in self.request.POST:
             return add_missing_filing_papers(self.object, actor=self.user)
         return super().perform()
 
     def get_success_message(self, result: Any) -> str:
+        if "in_order" in self.request.POST:
+            return "資料番号を、次第の順に振り直しました。"
         words = "、".join(paper.label for paper in result)
         return f"案件の資料に付番しました（{words}）。" if result else "未付番の案件の資料はありません。"
 

@@ -10,7 +10,13 @@ function nameItems() {
   heading.textContent = numbers.length ? `：${numbers.join("・")}${together}` : "";
 }
 
+// A conditional result needs its conditions, which lie in the fold.
+function unfoldConditions({ target }) {
+  if (target.name === "result" && target.value === "conditional") target.form.querySelector("details").open = true;
+}
+
 if (heading) {
+  heading.closest("form").addEventListener("change", unfoldConditions);
   for (const box of boxes) box.addEventListener("change", nameItems);
   nameItems();
 }

@@ -11,7 +11,7 @@ from common.wareki import format_date
 from councils.agenda.services.agenda import add_block, add_item
 from councils.meetings.services.outcomes import record_outcome
 from councils.models import Distribution, Result
-from councils.papers.services import add_paper
+from councils.papers.services import add_paper, distribute
 from history.writing import SYSTEM
 from notices import jobs
 from notices.models import Job
@@ -139,6 +139,20 @@ def test_a_packet_is_made_then_sent_and_its_link_stays_in_each_view(meeting, sec
         assert reverse("download_file", args=[packet.file_id]) in text
     press(visitor, visitor.open(reverse("record_distribution", args=[packet.pk])), "未送付に戻す")
     assert Distribution.objects.get().distributed_on is None
+
+
+def test_papers_are_renumbered_along_the_agenda_until_one_has_been_sent(meeting, secretary):
+    numbers = [(3, 0), (1, 0), (1, 1), (2, 0)]
+    papers = [
+        add_paper(told(meeting), title="監査", text="本文", is_ready=True, number=number, branch=branch, actor=SYSTEM)
+        for number, branch in numbers
+    ]
+    visitor = Visitor(secretary)
+    page = visitor.open(meeting.get_absolute_url())
+    assert "振り直す" not in press(visitor, page, "次第の順に資料番号を振り直す").response.text
+    assert [meeting.papers.get(pk=paper.pk).label for paper in papers] == ["資料1", "資料2", "資料2-1", "資料3"]
+    distribute(meeting, pdf(), actor=SYSTEM)
+    assert "振り直せません" in press(visitor, page, "次第の順に資料番号を振り直す").response.text
 
 
 def test_a_packet_that_failed_says_why_and_can_be_made_with_marks(meeting, secretary):

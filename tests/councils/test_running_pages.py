@@ -111,6 +111,7 @@ def test_everybody_is_present_but_those_who_said_otherwise_and_then_the_exceptio
     secretary.post(reverse("record_all_present", args=[meeting.pk]))
     assert [row.came for row in meeting.attendances.all()] == [False, True, False, True]
     assert late.presences.get().arrived_at == time(10, 20)
+    assert secretary.get(meeting.get_absolute_url()).context["away"] == [f"{late.member}（10:20から）"]
 
 
 def test_closing_leads_to_the_minutes_and_gives_an_earlier_draft_its_end(secretary, meeting):

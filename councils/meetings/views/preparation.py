@@ -20,6 +20,7 @@ from councils.meetings.letter_cells import LetterCell, letter_cells
 from councils.meetings.quorum import needed_of
 from councils.meetings.roster import AmbiguousTermError, roster_of
 from councils.meetings.sections import PREPARATION
+from councils.meetings.services.paper_numbers import are_numbers_cited, new_numbers
 from councils.meetings.views.frame import MeetingPage, Roster
 from councils.meetings.views.steps import find_meeting
 from councils.meetings.waiting import WaitingMatter, waiting_matters
@@ -89,6 +90,7 @@ def preparation_page(
         "changes": changes,
         "notice": notice,
         "packet": packet,
+        "may_renumber": _may_renumber(page) and packet.shows != "making",
         "opening": opening,
         "primary": None if is_interrupted else current(steps),
         "has_notice_record": page.steps.notice_dispatch is not None and rules.may(request.user, "view_dispatch"),
@@ -131,6 +133,10 @@ def _packet_remark(page: MeetingPage, letters: Iterable[LetterCell]) -> str:
     if unissued and page.steps.packet is None and not page.steps.has_opened:
         return f"諮問書{unissued}件は、発出後に加わります。"
     return ""
+
+
+def _may_renumber(page: MeetingPage) -> bool:
+    return "number_file_papers" in page.may and bool(new_numbers(page.parts)) and not are_numbers_cited(page.meeting)
 
 
 def _attendance(meeting: Meeting) -> dict[str, object]:

@@ -17,13 +17,14 @@ from councils.letters import queries as letters
 from councils.meetings.chairs import chair_context
 from councils.meetings.forms.meetings import CloseMeetingForm, ExceptionForm
 from councils.meetings.forms.running import BeginForm, SettleForm
-from councils.meetings.quorum import counts_since, members_present, out_of_the_room, quorum_shown
+from councils.meetings.quorum import counts_since, members_present, quorum_shown
 from councils.meetings.sections import DAY
 from councils.meetings.services import outcomes
-from councils.meetings.services.attendance import record_presence
+from councils.meetings.services.attendance import record_presence, stretches_of
+from councils.meetings.stretches import format_stretches
 from councils.meetings.views.frame import MeetingPage, Roster
 from councils.meetings.views.steps import MeetingFormView, find_meeting
-from councils.models import Meeting, MeetingStatus, Method, Minutes, Outcome, Result
+from councils.models import Attendance, Meeting, MeetingStatus, Method, Minutes, Outcome, Result
 from councils.models.votes import APPROVALS
 from organization import rules
 from web.forms import ReasonForm
@@ -153,13 +154,11 @@ class UndoOutcomeView(MeetingFormView):
 def day_page(request: HttpRequest, meeting: Meeting, *, roster: Roster | None = None, **sent: Any) -> HttpResponse:
     """`sent`: the form of this request, in the place of a fresh one."""
     page = MeetingPage(meeting, request.user, DAY, _ACTIONS)
-    roll = list(meeting.attendances.seated().select_related("appointment__member"))
+    roll = list(meeting.attendances.seated().select_related("appointment__member").prefetch_related("presences"))
     parts = page.parts
     rows = [(part, [Row(line, line.outcome) for line in part.lines]) for part in parts]
     moment = _clock() if _is_on(meeting) else None
     present = members_present(meeting, moment)
-    came = [row for row in roll if row.came]
-    away = out_of_the_room(meeting, moment) if present < len(came) and not meeting.is_written else set()
     needed, quorum_words = quorum_shown(meeting)
     may = page.may
     settle = sent.get("settle") or _settle_form(request, meeting, bound=False)
@@ -197,7 +196,7 @@ def day_page(request: HttpRequest, meeting: Meeting, *, roster: Roster | None = 
         "quorum_words": quorum_words,
         "enough": needed is None or present >= needed,
         "absent": [row.member for row in roll if row.came is False],
-        "away": [row.member for row in came if row.pk in away],
+        "away": _late_or_early(roll),
         "unrecorded": [row.member for row in roll if row.came is None and not meeting.is_written],
         **chair_context(meeting),
         "ward_side": meeting.ward_attendees.filter(is_removed=False).count(),
@@ -206,6 +205,12 @@ def day_page(request: HttpRequest, meeting: Meeting, *, roster: Roster | None = 
     return answer_form(
         request, "councils/meeting/day.html", context, invalid=any(form.is_bound for form in sent.values())
     )
+
+
+def _late_or_early(roll: list[Attendance]) -> list[str]:
+    """Name each member who was there for part of the meeting, with the times."""
+    times = [(row.member, format_stretches(stretches_of(row))) for row in roll if row.came]
+    return [f"{member}（{words}）" for member, words in times if words]
 
 
 def _settle_form(request: HttpRequest, meeting: Meeting, *, bound: bool = True) -> SettleForm:

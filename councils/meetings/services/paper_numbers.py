@@ -1,0 +1,51 @@
+"""Renumbers a meeting's papers in the order of its agenda, while nothing that has gone out cites their numbers."""
+
+from collections.abc import Sequence
+
+from django.db import transaction
+
+from councils.agenda import agenda
+from councils.agenda.agenda import Part
+from councils.meetings.locks import locked_meeting
+from councils.models import Meeting, MeetingStatus
+from history.errors import DomainError
+from history.writing import Actor
+
+_ACTION = "number_file_papers"
+
+
+def new_numbers(parts: Sequence[Part]) -> dict[int, int]:
+    """Map each number that is out of order to its new one. The same numbers stay in use, and branches go along."""
+    in_order = list(dict.fromkeys(paper.number for part in parts for line in part.lines for paper in line.papers))
+    return {old: new for old, new in zip(in_order, sorted(in_order), strict=True) if old != new}
+
+
+def are_numbers_cited(meeting: Meeting) -> bool:
+    is_ahead = meeting.status in (MeetingStatus.PREPARING, MeetingStatus.CONVENED)
+    return not is_ahead or meeting.distributions.exclude(distributed_on=None).exists()
+
+
+@transaction.atomic
+def renumber_papers(meeting: Meeting, *, actor: Actor) -> Meeting:
+    """A packet that was made and not sent becomes outdated. Raises DomainError."""
+    meeting = locked_meeting(meeting, actor, _ACTION)
+    if are_numbers_cited(meeting):
+        raise DomainError("資料の送付後や開会後は、振り直せません。必要な場合は、資料の編集で番号を変更してください。")
+    pending = new_numbers(agenda.read(meeting))
+    while pending:
+        old = next((old for old, new in pending.items() if new not in pending), None)
+        if old is not None:
+            _move(meeting, old, pending.pop(old), actor)
+            continue
+        # No two papers may share a number, so one of a cycle steps aside first.
+        old = min(pending)
+        spare = max(meeting.papers.values_list("number", flat=True)) + 1
+        _move(meeting, old, spare, actor)
+        pending[spare] = pending.pop(old)
+    return meeting
+
+
+def _move(meeting: Meeting, old: int, new: int, actor: Actor) -> None:
+    for paper in meeting.papers.filter(number=old, is_removed=False):
+        paper.check_lock(paper.lock)  # whoever has it open sees that it changed
+        paper.store_as(actor, action=_ACTION, number=new)

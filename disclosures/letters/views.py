@@ -30,6 +30,7 @@ from disclosures.letters.sheets.enclosures import enclosure_html, enclosure_of
 from disclosures.letters.sheets.letters import ADDRESS, LETTER
 from disclosures.letters.subjects import subjects_of
 from disclosures.models import DisclosureRequest, Letter, LetterKind, LetterStatus, RequestStatus
+from disclosures.requesters.moves import present_addressee
 from disclosures.requesters.views.guarding import ConfidentialMixin, confidential
 from dispatches.models import Approval, Mode, approval_mode
 from dispatches.steps import SUBMIT
@@ -288,7 +289,9 @@ def _find(request: HttpRequest, action: str, pk: int, number: int) -> Letter:
 
 def _print(request: HttpRequest, letter: Letter, code: str, purpose: str) -> HttpResponse:
     letter.opened_words = services.open_letter(letter, purpose=purpose, actor=request.user)
-    letter.opened_words |= sources.new_cover(letter) if code == ADDRESS else {}
+    if code == ADDRESS:
+        letter.opened_words |= present_addressee(letter, letter.opened_words)
+        letter.opened_words |= sources.new_cover(letter)
     return sheet_pdf(request, code, letter, _file_name(letter))
 
 

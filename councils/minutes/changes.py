@@ -19,7 +19,7 @@ def outdated_headings(minutes: Minutes) -> dict[str, str]:
         return {}
     found = {}
     may_be_emptied = minutes.follows_record and not minutes.settled_on
-    for name, now in headings_of(minutes.meeting, names_absent=minutes.follows_record).items():
+    for name, now in headings_of(minutes.meeting, in_detail=minutes.follows_record).items():
         writes = [row.action for last, row in pairwise(trail) if getattr(last, name) != getattr(row, name)]
         is_typed = writes and writes[-1] in _TYPING
         if (now or may_be_emptied) and now != getattr(minutes, name) and not is_typed:

@@ -1,5 +1,6 @@
 """What the minutes print from the meeting's record: their head, and each item's heading, explainer and result."""
 
+from collections import defaultdict
 from collections.abc import Sequence
 from datetime import time
 
@@ -7,7 +8,7 @@ from common.wareki import format_date
 from common.wareki.eras import WIDE_DIGITS
 from councils.agenda.agenda import Line, fullwidth
 from councils.members.naming import names_of
-from councils.models import Extent, Meeting, Method, Outcome, Utterance, Vote
+from councils.models import Extent, Meeting, Method, Outcome, Presence, Utterance, Vote
 from councils.models.meetings import WRITTEN
 from councils.models.minutes import LineKind
 from councils.models.votes import APPROVALS
@@ -16,16 +17,22 @@ ABSENT = "欠席："
 _EXTENTS: dict[str, str] = {Extent.UNANIMOUS: "全員一致", Extent.MAJORITY: "賛成多数", Extent.MINORITY: "賛成少数"}
 
 
-def headings_of(meeting: Meeting, *, names_absent: bool = False) -> dict[str, str]:
-    """title, when, place, members, ward_side and observers as the 要録 prints them."""
+def headings_of(meeting: Meeting, *, in_detail: bool = False) -> dict[str, str]:
+    """title, when, place, members, ward_side and observers as the 要録 prints them.
+
+    `in_detail` adds who was absent, came late or left early, which minutes of earlier releases do not say.
+    """
     taking_part = meeting.attendances.replied() if meeting.is_written else meeting.attendances.filter(came=True)
-    present = [row.member for row in taking_part.select_related("appointment__member")]
+    attendances = list(taking_part.select_related("appointment__member"))
+    present = [row.member for row in attendances]
+    hours = _hours_of(meeting) if in_detail else {}
     seated = meeting.attendances.seated().select_related("appointment__member")
     roster = [row.member for row in seated]
-    members = "、".join(f"{name}委員" for name in names_of(present, among=roster))
+    named = zip(attendances, names_of(present, among=roster), strict=True)
+    members = "、".join(f"{name}委員{hours.get(row.pk, '')}" for row, name in named)
     if meeting.is_written:
         members += "（書面による回答）" if present else ""
-    elif names_absent and (absent := [row.member for row in seated if row.came is False]):
+    elif in_detail and (absent := [row.member for row in seated if row.came is False]):
         members += f"\n{ABSENT}" + "、".join(f"{name}委員" for name in names_of(absent, among=roster))
     return {
         "title": f"{meeting.numbering.translate(WIDE_DIGITS)}{meeting.body.name}会議要録",
@@ -74,6 +81,20 @@ def ward_side_of(meeting: Meeting) -> list[str]:
     return list(meeting.ward_attendees.filter(is_removed=False).values_list("title", flat=True))
 
 
+def _hours_of(meeting: Meeting) -> dict[int, str]:
+    """Return 「（14時20分から）」 by the attendance of each member who came late or left early."""
+    stretches: dict[int, list[str]] = defaultdict(list)
+    for row in Presence.objects.filter(attendance__meeting=meeting, is_removed=False):
+        words = ""
+        if row.arrived_at and (meeting.starts_at is None or row.arrived_at > meeting.starts_at):
+            words += f"{row.arrived_at.hour}時{row.arrived_at.minute:02}分から"
+        if row.left_at and (meeting.ends_at is None or row.left_at < meeting.ends_at):
+            words += f"{row.left_at.hour}時{row.left_at.minute:02}分まで"
+        if words:
+            stretches[row.attendance_id].append(words)
+    return {key: f"（{'・'.join(parts)}）" for key, parts in stretches.items()}
+
+
 def _when(meeting: Meeting) -> str:
     """「平成25年1月17日（木）午前10時から12時05分まで」."""
     day = format_date(meeting.held_on, "weekday")
@@ -120,11 +141,12 @@ def _result(line: Line, outcome: Outcome, together: Sequence[Line], approval_wor
         "条件": outcome.conditions,
         "付帯意見": outcome.opinion,
         "反対の意見": outcome.dissent,
-        "案件": "報告済み" if line.item.point and outcome.moved_file else "",
     }
     # The results of one vote stand together, so each names its item.
     first = f"{_name(line)}：{phrase}" if others else phrase
     text = "\n".join([first, *(f"{label}：{words}" for label, words in parts.items() if words)])
+    if line.item.point and outcome.moved_file:
+        text += "\n案件については、報告を受けた。"
     return "\n".join(text.splitlines())
 
 

@@ -2,6 +2,7 @@
 
 import re
 from collections.abc import Iterable, Mapping
+from copy import copy
 from typing import Any
 
 from django.utils.html import format_html_join
@@ -28,7 +29,9 @@ def values(minutes: Minutes) -> Mapping[str, Any]:
 
     A line of the record also has its `kind`. The title of unsettled minutes ends with （案）.
     """
-    head = _head(minutes) | following_headings(minutes)
+    shown = copy(minutes)
+    vars(shown).update(following_headings(minutes))
+    head = _head(shown)
     if not minutes.settled_on:
         head["title"] = head["title"].removesuffix(DRAFT_MARK) + DRAFT_MARK
     return {**head, "said": [_printed(row) for row in arranged(minutes)]}
@@ -39,7 +42,12 @@ def _printed(row: Utterance) -> dict[str, Any]:
 
 
 def _head(minutes: Minutes) -> dict[str, Any]:
-    return {**{name: getattr(minutes, name) for name in HEADINGS}, "parts": agenda.values(minutes.meeting)["parts"]}
+    return {
+        **{name: getattr(minutes, name) for name in HEADINGS},
+        "place": minutes.printed_place,
+        "observers": minutes.printed_observers,
+        "parts": agenda.values(minutes.meeting)["parts"],
+    }
 
 
 def public_values(minutes: Minutes) -> Mapping[str, Any]:

@@ -14,6 +14,7 @@ from history.locking import CountedSaves
 from history.models import TrackedModel
 
 HEADINGS = ("title", "when", "place", "members", "ward_side", "observers")
+_UNKNOWN = "記録なし"
 
 
 class MinutesStatus(models.TextChoices):
@@ -84,6 +85,23 @@ class Minutes(CountedSaves, TrackedModel, HasPage):
     def is_being_corrected(self) -> bool:
         """Whether this is the draft of a correction, while the former edition is online (councils.minutes.editions)."""
         return self.published_on is not None and self.status != MinutesStatus.PUBLISHED
+
+    @property
+    def lacks_observers(self) -> bool:
+        """Whether nobody has said how many observers came to a meeting that could have some."""
+        return self.follows_record and not self.observers and self.meeting.is_public and not self.meeting.is_written
+
+    @property
+    def printed_observers(self) -> str:
+        """傍聴人 as printed. Imported minutes and those of earlier releases keep an empty heading."""
+        if self.observers or not self.follows_record:
+            return self.observers
+        return _UNKNOWN if self.lacks_observers else "なし"
+
+    @property
+    def printed_place(self) -> str:
+        """場所 as printed, in the same way."""
+        return self.place or (_UNKNOWN if self.follows_record else "")
 
     @property
     def has_speech(self) -> bool:

@@ -75,15 +75,15 @@ def test_the_published_minutes_have_the_real_explainer_the_late_member_and_the_c
     assert not any(one.data["selected"] for one in offers)
 
     speech = "（委員）五年で消しますか。\n（収納係長）はい。"
-    page = write(client, minutes, **{f"explainer-{item.pk}": "収納係長", f"said-{item.pk}": speech})
+    page = write(client, minutes, **{f"said-{item.pk}": speech})
     assert "出席者にない発言者：収納係長" in page.text
-    assert "出席者にな" not in write(client, minutes, attending=["収納係長"]).text
+    assert "出席者にな" not in write(client, minutes, **{f"explainer-{item.pk}": "収納係長"}).text
     late = meeting.attendances.last()
     assert minutes.members.endswith(f"\n欠席：{late}")
     record_presence(late, came=True, stretches=[(time(10, 30), None)], actor=SYSTEM)
     minutes.refresh_from_db()
-    assert sheets.values(minutes)["members"].endswith(f"、{late}")
-    assert opened(client, minutes)["members"].endswith(f"、{late}")
+    assert sheets.values(minutes)["members"].endswith(f"、{late}（10時30分から）")
+    assert opened(client, minutes)["members"].endswith(f"、{late}（10時30分から）")
     remark = minutes.utterances.get(speaker="委員")
     write(client, minutes, **{f"text-{remark.pk}": "三年で消しますか。", "then": "send"})
     write(client, minutes, then="settle")
@@ -96,6 +96,7 @@ def test_the_published_minutes_have_the_real_explainer_the_late_member_and_the_c
     ]  # fmt: skip
     text = client.get(public).text
     assert (str(late) in text, "課長" in text, "五年" in text, "（）" in text) == (True, False, False, False)
+    assert sheets.public_values(minutes)["observers"] == "記録なし"
     assert (minutes.ward_side, list(owed.rows())) == ("収納係長", [])
 
 
@@ -104,7 +105,7 @@ def test_items_that_are_voted_on_together_keep_their_own_explainers_and_question
     first, second = meeting.items.all()
     settle_items(meeting, [first, second], result="approved", method="hands", in_favour=5, against=1, actor=SYSTEM)
     ticked = {f"explaining-{first.pk}": "情報公開課長", f"explaining-{second.pk}": "収納課長"}
-    client.post(reverse("name_ward_side", args=[meeting.pk]), ticked | {"explainers_attended": "on"})
+    client.post(reverse("name_ward_side", args=[meeting.pk]), ticked)
     minutes = begin_minutes(adjourned(meeting), actor=SYSTEM)
     speech = "財産調査について\n（委員）誰が見ますか。\n（収納課長）職員に限ります。"
     write(client, minutes, **{"transcript" if is_whole else f"said-{second.pk}": speech, "then": "send"})
@@ -165,7 +166,7 @@ def test_the_result_of_a_point_speaks_of_the_point(meeting):
     outcome.store_as(SYSTEM, action="record_outcome", opinion="周知に努めること。", moved_file=True)
     heading, result = printed(begin_minutes(meeting, actor=SYSTEM))[1:]
     assert heading[1].endswith(f"{item.asked_title}／諮問事項（論点）：保存期間は妥当か。")
-    assert result[1] == f"論点について、{outcome.phrase}／付帯意見：周知に努めること。／案件：報告済み"
+    assert result[1] == f"論点について、{outcome.phrase}／付帯意見：周知に努めること。／案件については、報告を受けた。"
 
 
 def test_a_later_explainer_changes_neither_settled_nor_published_minutes(meeting):

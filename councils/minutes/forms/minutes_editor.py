@@ -125,8 +125,9 @@ class MinutesEditorForm(SpeakerFieldsForm):
 
     @property
     def heading_fields(self) -> list[forms.BoundField]:
-        """Return the folded headings. The 区側 has a place of its own, except in a written meeting."""
-        return [self[name] for name in HEADINGS if name != "ward_side" or self.minutes.meeting.is_written]
+        """Return the folded headings. The 区側, and the observers while they are missing, stand in view."""
+        in_view = {"ward_side": not self.minutes.meeting.is_written, "observers": self.minutes.lacks_observers}
+        return [self[name] for name in HEADINGS if not in_view.get(name)]
 
     @property
     def has_heading_errors(self) -> bool:

@@ -1,5 +1,6 @@
 """The fields for 区側の出席者 and the items' explainers. Likely titles stand beside them, with nothing chosen."""
 
+import re
 from collections.abc import Iterable, Sequence
 from typing import Any
 
@@ -9,7 +10,9 @@ from common.forms import WardForm
 from common.municipality import localize_lazy
 from common.validators import long_text
 from councils.minutes.drafting import ward_side_of
+from councils.minutes.importing.speakers import MEMBER_ROLES
 from councils.minutes.offers import explainers_of, heads_of, regulars_of, titles_in
+from councils.minutes.services.utterances import MemberNamed, SpeakerCheck
 from councils.models import AgendaItem, Meeting
 from web.forms import text_box
 
@@ -37,6 +40,7 @@ class SpeakerFieldsForm(WardForm):
         self, meeting: Meeting, items: Sequence[AgendaItem], named: Sequence[str], *, speakers: Sequence[str] = ()
     ) -> None:
         """Offer the regulars, the items' heads and explainers, and `speakers`, unless they are `named` already."""
+        self.meeting = meeting
         self.heads = heads_of(items)
         likely = [*regulars_of(meeting), *self.heads.values(), *explainers_of(items), *speakers]
         self.offered = [title for title in likely if title not in named]
@@ -56,7 +60,6 @@ class SpeakerFieldsForm(WardForm):
             )
             heads = [] if item.explainer else [self.heads[name] for name in item.presenter_names]
             self.fields[f"explaining-{item.pk}"] = OfferField(f"「{item}」の説明者の候補", heads)
-        self.fields["explainers_attended"] = forms.BooleanField(label="説明者を出席者に加える", required=False)
 
     def explainer_fields(self, item: AgendaItem) -> dict[str, Any]:
         """Return what `councils/_explainer.html` shows."""
@@ -72,11 +75,19 @@ class SpeakerFieldsForm(WardForm):
             ticked = given.get(f"explaining-{item.pk}", [])
             if typed in given and (ticked or typed in self.changed_data):
                 self.explainers[item.pk] = "、".join(dict.fromkeys([*ticked, *titles_in(given[typed])]))
-            if given.get("explainers_attended"):
-                self.titles += titles_in(self.explainers.get(item.pk, item.explainer))
+                self._count_as_present(typed, titles_in(self.explainers[item.pk]))
         self.titles = list(dict.fromkeys(self.titles))
         if name in self.changed_data and any(len(title) > _MAX_TITLE for title in self.titles):
             self.add_error(name, f"1つの職名は{_MAX_TITLE}字までです。職名の間は「、」で区切ってください。")
+
+    def _count_as_present(self, name: str, explainers: Sequence[str]) -> None:
+        """Add those who explained to the 区側, unless they are members. `name` is their field."""
+        check = SpeakerCheck(self.meeting)
+        for title in explainers:
+            if title not in self.titles and check.names_a_member(title):
+                self.add_error(name, str(MemberNamed(title)))
+            elif not re.fullmatch(MEMBER_ROLES, title):
+                self.titles.append(title)
 
 
 class WardSpeakersForm(SpeakerFieldsForm):
@@ -84,7 +95,6 @@ class WardSpeakersForm(SpeakerFieldsForm):
 
     def __init__(self, *args: Any, meeting: Meeting, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
-        self.meeting = meeting
         self.named = ward_side_of(meeting)
         items = list(meeting.items.filter(is_removed=False))
         self.fields["titles"] = text_box(

@@ -81,7 +81,7 @@ def begin_minutes(meeting: Meeting, *, actor: Actor) -> Minutes:
     if (there := Minutes.objects.filter(meeting=meeting).first()) is not None:
         return there
     meeting = Meeting.objects.select_related("body", "term").get(pk=meeting.pk)  # the caller's may be outdated
-    minutes = Minutes(meeting=meeting, follows_record=True, **headings_of(meeting, names_absent=True))
+    minutes = Minutes(meeting=meeting, follows_record=True, **headings_of(meeting, in_detail=True))
     try:
         minutes.store_as(actor, action="begin_minutes")
     except IntegrityError:  # two clicks at the same moment

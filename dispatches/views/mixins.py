@@ -221,6 +221,11 @@ class IssueMixin(ServiceFormView):
         omissions.warn_sender(self.request, self.standing.kind, self.object, self.standing.options)
         return return_url(self.request) or self.get_back_url()
 
+    def get_success_message(self, result: Any) -> str:
+        if self.particulars.way and not self.particulars.sends_later:
+            return "発出し、送付を登録しました。"
+        return super().get_success_message(result)
+
     def _sending_url(self) -> str:
         """Return where a paper that was just issued is printed, and its sending entered."""
         kind = self.standing.kind

@@ -14,6 +14,7 @@ from history.models import TrackedModel
 from incidents.audiences.accounts import PUBLIC
 from incidents.audiences.messages import logs_of
 from incidents.audiences.updates import Update, updates_of, watched
+from incidents.cases.council_reports import items_without_report, report_due_on
 from incidents.cases.narrowing import TO_FINISH, TO_REPORT
 from incidents.cases.promises import unknown_items
 from incidents.cases.rechecks import PUBLISHED_TABLES, outdated, to_judge
@@ -269,6 +270,29 @@ class ReportsToComplete(TaskSource):
         headings = {row: [one.heading for one in found if one.statement.incident_id == row.pk] for row in items}
         issued = {section.statement.incident_id: section.statement.issued_on for section in found}
         return [self.line(row, detail="、".join(headings[row]), since=issued.get(row.pk)) for row in items]
+
+
+@register
+class CouncilReportsOwed(TaskSource):
+    code = "council_reports"
+    title = "審議会の資料が必要な事故"
+    order = 15
+    verb = "審議会への報告を作成する"
+    button = "作成"
+    actions = ("reopen_incident", "draft_statement")
+    roles = [Role.OFFICE]
+    counted_in = "incident_list"
+    ordering = ["report_due_on", "pk"]
+    has_further_steps = True
+
+    def rows(self) -> QuerySet:
+        return Incident.objects.standing().filter(Exists(items_without_report()))
+
+    def read(self, rows: QuerySet) -> QuerySet:
+        return super().read(rows.annotate(report_due_on=report_due_on()))
+
+    def day_of(self, row: Incident) -> date | None:
+        return getattr(row, "report_due_on", None)
 
 
 @register

@@ -4,6 +4,7 @@ from dataclasses import replace
 from typing import Any
 
 from django.db.models import Q
+from django.forms import BaseForm, HiddenInput
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import render
 from django.utils.functional import cached_property
@@ -17,7 +18,7 @@ from councils.letters.queries import with_conditions
 from councils.meetings.views.steps import (
     MeetingFormView,
 )
-from councils.models import CouncilLetter, FollowUp, FollowUpStatus, Utterance
+from councils.models import CouncilLetter, FollowUp, FollowUpKind, FollowUpStatus, Utterance
 from organization import rules
 from organization.department_names import full_name_of
 from web.columns import Column, Kind, state_column
@@ -122,8 +123,16 @@ class CreateFollowupView(MeetingFormView):
             departments = departments_of(self.opinion.item)
             department = departments[0] if len(departments) == 1 else None
             task = "\n".join(filter(None, [self.opinion.conditions, self.opinion.opinion]))
-            return {"task": task, "department": department}
+            return {"kind": FollowUpKind.CONDITION, "task": task, "department": department}
         return {"passage": self.utterance.text} if self.utterance else {}
+
+    def get_form(self, form_class: type[BaseForm] | None = None) -> BaseForm:
+        """What comes from a 答申書 has its kind, and quotes no remark."""
+        form: BaseForm = super().get_form(form_class)
+        if self.opinion is not None:
+            form.fields["kind"].widget = HiddenInput()
+            form.fields["passage"].widget = HiddenInput()
+        return form
 
     def perform(self, form: Any) -> Any:
         item = self.opinion.item if self.opinion else None

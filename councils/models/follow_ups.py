@@ -24,6 +24,7 @@ class FollowUpKind(models.TextChoices):
     REQUEST = "request", "委員の要望"
     PROMISE = "promise", localize_lazy("区側の約束")
     QUESTION = "question", "未回答の質問"
+    CONDITION = "condition", "答申の条件・意見"
 
 
 class FollowUpStatus(models.TextChoices):

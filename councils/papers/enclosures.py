@@ -1,5 +1,6 @@
 """Puts an incident's issued report among a meeting's papers, and counts a packet's sending as that of its letters."""
 
+from collections.abc import Sequence
 from contextlib import suppress
 from datetime import date
 
@@ -8,6 +9,7 @@ from django.core.exceptions import ValidationError
 from councils.agenda.matters import unreplaced
 from councils.models import AgendaItem, CouncilLetter, Distribution, LetterKind
 from councils.papers.packet_contents import is_outdated
+from councils.papers.readiness import UNDER_WAY
 from councils.papers.services import add_paper
 from dispatches.models import Dispatch, Status, Way
 from dispatches.services.afterwards import record_sending
@@ -26,6 +28,15 @@ def join_incident_report(item: AgendaItem, *, actor: Actor) -> None:
     if report is not None:
         content = content_of(report.file)
         add_paper(item, title=item.title, content=content, file_name=report.file.name, is_ready=True, actor=actor)
+
+
+def follow_issued_reports(rows: Sequence[Statement], **kwargs: object) -> None:
+    """Receive `rows_written`: a report becomes the paper of each coming item of its incident as it is issued."""
+    for report in rows:
+        if report.kind == StatementKind.COUNCIL_REPORT and report.file_id is not None:
+            items = AgendaItem.objects.filter(incident=report.incident_id, is_removed=False)
+            for item in items.filter(meeting__status__in=UNDER_WAY).exclude(outcome__is_undone=False):
+                join_incident_report(item, actor=SYSTEM)
 
 
 def send_enclosures(packet: Distribution, *, on: date) -> None:

@@ -125,10 +125,18 @@ class AddPaperForm(WardForm):
         )
         held = [one for one in matters.waiting(today, also_listed=True) if one.code in ("annual-report", "assessment")]
         offer_matters(self, "matter", held, "選択しない")
+        has_choices = {
+            "report": self.fields["report"].queryset.exists(),
+            "audit_paper": audits.exists(),
+            "matter": held,
+        }
+        for name, is_offered in has_choices.items():
+            if not is_offered and not self.data.get(name):
+                self.fields[name].widget = forms.HiddenInput()
         if item := row_number(self.initial.get("item", "")):
             self.initial["report"] = self.fields["report"].queryset.filter(incident__agenda_items=item).first()
             its = meeting.items.filter(pk=item).first()
-            self.initial["matter"] = its and f"{its.matter_kind}-{its.matter_row}"
+            self.initial["matter"] = f"{its.matter_kind}-{its.matter_row}" if its and held else None
 
     def clean(self) -> dict[str, Any]:
         """One PDF, not two."""

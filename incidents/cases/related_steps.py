@@ -6,6 +6,7 @@ from django.db.models import Exists, OuterRef, QuerySet
 from django.urls import reverse
 
 from incidents.cases.contractors import contract_of, lacks_subcontractor
+from incidents.cases.council_reports import report_due_on
 from incidents.cases.organs import organs_of, related_incidents
 from incidents.cases.origins import ORIGINS, earlier_day, first_day, with_origin_days
 from incidents.duties.standing import Duties
@@ -18,6 +19,7 @@ from web.steps import Button, Link, Step, Wait
 def with_related(incidents: QuerySet[Incident]) -> QuerySet[Incident]:
     """Most incidents have no related case. These annotations save the queries for them."""
     return with_origin_days(incidents).annotate(
+        council_report_due_on=report_due_on(),
         has_related=Exists(Incident.objects.filter(related_to=OuterRef("pk"))),
         has_open_spread=Exists(Spread.objects.filter(incident=OuterRef("pk"), status=SpreadStatus.OPEN)),
     )

@@ -43,6 +43,7 @@ _PAPERS = {
     StatementKind.FINAL: "確報",
     StatementKind.NOTICE: "通知文",
     StatementKind.PRESS_RELEASE: "プレスリリース",
+    StatementKind.COUNCIL_REPORT: "審議会への報告",
 }
 _REPORT = "個人情報保護委員会への{}"
 
@@ -97,6 +98,7 @@ class Progress:
             *self._reports(StatementKind.FINAL),
             *self._follow_ups(),
             *self._updates(Audience.STATE),
+            *self._council_report(),
             *subcontractor_steps(self.incident, self.may),
             *spread_steps(self.incident, self.may),
             closing,
@@ -392,6 +394,23 @@ class Progress:
         fields = {"kind": kind, "law": law, "paper_day": today, "token": uuid.uuid4(), "lead_on": "1"}
         button = Button(f"{_PAPERS[kind]}を作成", self._url("draft_statement"), post=True, fields=fields)
         return Step(title, note=note, button=button)
+
+    def _council_report(self) -> Iterator[Step]:
+        """Ask for the paper while the incident is on a coming agenda without one. The public words come first."""
+        due = getattr(self.incident, "council_report_due_on", None)
+        if due is None or "word_incident" not in self.may:
+            return
+        kind = StatementKind.COUNCIL_REPORT
+        step = Step(_PAPERS[kind], note="審議会の議題になっています。発出すると、会議の資料になります。")
+        if is_bare(publishing.public_words(self.incident)):
+            step = replace(step, button=self._button("対外的な概要を入力", "word_incident"))
+        elif self._is_closed:
+            fields = {"reason": "審議会への報告の作成のため"}
+            reopen = Button("対応中に戻して報告を作成", self._url("reopen_incident"), post=True, fields=fields)
+            step = replace(step, button=reopen)
+        else:
+            step = self._to_send(step.title, step.note, kind)
+        yield replace(step, due=due)
 
     def _release(self) -> Iterator[Step]:
         """List a release that has gone out. Until then it is part of the step 公表."""

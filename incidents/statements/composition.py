@@ -89,6 +89,8 @@ def draft(facts: Facts, kind: str, law: str, wording: Wording) -> list[Drafted]:
             text = UNKNOWN_YET
         if not text and (kind == StatementKind.PRESS_RELEASE or (kind, spec["key"]) == (StatementKind.NOTICE, "after")):
             text = PENDING.get(spec["key"], "")
+        if not text and spec["key"] == "after" and _is_for_council(facts):
+            text = PENDING["after"]
         found.append(Drafted(spec["key"], _named(spec["heading"], law), spec["style"], text))
     return found
 
@@ -107,6 +109,9 @@ def draft_jointly(all_facts: Sequence[Facts], kind: str, law: str, wording: Word
 
 def says_the_same(key: str, drafted: str, now: str) -> bool:
     """Whether two drafts of a section tell the same. A promise that has been kept since is still true."""
+    # An earlier release left out what was still pending, which is no change of the facts.
+    if now in (f"{drafted}\n{PENDING['cause']}", drafted or PENDING["after"]):
+        return True
     if drafted.count(DONE) < now.count(DONE):
         return drafted.replace(DONE, "") == now.replace(DONE, "")
     return drafted == now
@@ -170,13 +175,20 @@ def _overview(facts: Facts, spec: Spec, wording: Wording) -> str:
         lines.append(_state(facts, spec, wording))
     if facts.has_particulars and facts.law:
         lines += particulars.for_commission(incident)
-    if facts.has_particulars and facts.kind == StatementKind.COUNCIL_REPORT and incident.has_private_note:
+    if _is_for_council(facts):
         days = {"発生日": incident.occurred_words, "発覚日": incident.first_known_on.told()}
         lines += [f"{label}：{day}" for label, day in days.items() if day]
         for key, label in _FOR_COUNCIL.items():
             if key not in _keys(wording) and (words := _DRAFTS[key](facts, spec, wording)):
                 lines.append(f"{label}：{words}")
+        if not incident.cause and "cause" not in _keys(wording):
+            lines.append(PENDING["cause"])
     return "\n".join(filter(None, lines))
+
+
+def _is_for_council(facts: Facts) -> bool:
+    """Say whether it is a report to the council that is worded from the facts, unlike one from a published paper."""
+    return facts.has_particulars and facts.kind == StatementKind.COUNCIL_REPORT and facts.incident.has_private_note
 
 
 def _keys(wording: Wording) -> set[str]:

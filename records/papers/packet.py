@@ -199,7 +199,10 @@ def _baseline(record: RecordVersion) -> Mapping[str, Any] | None:
         return None
     now = sheets.get(kind_of(record).sheet_code).values(record)
     starts = [name for name in ("period_from", "continues_from") if getattr(record, name, None) and before.get(name)]
-    return {**before, **{name: now[name] for name in starts}}
+    note = before["change_note"]
+    if any(before[name] != now[name] for name in starts):
+        note += "（期間の初日は、この変更が効力を生じる日）"
+    return {**before, **{name: now[name] for name in starts}, "change_note": note}
 
 
 def _record(record: RecordVersion, today: date, prefix: str, marks_changes: bool) -> _Own:

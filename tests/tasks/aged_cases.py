@@ -123,6 +123,12 @@ def opinion_outdated(w):
     outcomes.undo_outcome(w.letter.item.outcome, reason=REASON, actor=SYSTEM)
 
 
+@start(incidents.answered)
+def incident_on_an_agenda(w):
+    item = told(meeting_of(TermFactory(), held_on=DAY + timedelta(days=20)))
+    item.store_as(SYSTEM, action="edit_agenda_item", incident=w.incident)
+
+
 AGED_CASES = [
     *cases.CASES,
     Case("administration.ExposuresToReview", left_by_an_upgrade, "office"),
@@ -147,6 +153,7 @@ AGED_CASES = [
     Case("disposal.ListsUnderWay", owed_cases.listed, "office"),
     Case("disposal.ListsWithoutDue", listed_without_a_day, "office"),
     Case("file_register.FileDutiesOfTheOffice", cases.counted, "clerk"),
+    Case("incidents.CouncilReportsOwed", incident_on_an_agenda, "office"),
     Case("incidents.PublicationsToDo", left_for_the_batch, "office"),
     Case("incidents.ReportsToComplete", final_left_open, "office"),
     Case("operations.AttackKinds", left_by_an_upgrade, "office"),

@@ -67,6 +67,7 @@ from tests.visiting import Visitor
 _WATCHED = "the next step is somebody else's, so it has no verb and no button"
 NOT_DRIVEN = {
     "incidents.ReportsToComplete": "a further 確報 settles it; tests/incidents/test_promises.py follows it",
+    "incidents.CouncilReportsOwed": "tests/councils/test_incident_papers.py follows it to the issued paper",
     "administration.LayoutsToAdopt": "tests/administration/test_layout_pages.py follows it to the adoption",
     "administration.ExposuresToReview": "an earlier release leaves it; tests/files/gate/test_exposures.py follows it",
     "administration.MissingAccounts": "its form is in the admin; test_given.py sends it",

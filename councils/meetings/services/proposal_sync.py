@@ -11,7 +11,10 @@ from councils.agenda.services.agenda import remove_agenda_item
 from councils.meetings import notifications
 from councils.models import AgendaItem, BlockKind, MeetingStatus, Outcome, Result
 from councils.models.votes import NO_DECISION
+from councils.papers.enclosures import follow_issued_reports
+from history.signals import rows_written
 from history.writing import Actor
+from incidents.models import Statement
 from records.models import Proposal
 from records.proposals import undo_signals
 from records.proposals.services.locks import lock_proposal
@@ -29,6 +32,7 @@ def connect_signals() -> None:
     undo_signals.result_undone.connect(_result_undone)
     undo_signals.acceptance_undone.connect(_acceptance_undone)
     undo_signals.withdrawal_undone.connect(_withdrawal_undone)
+    rows_written.connect(follow_issued_reports, sender=Statement)
 
 
 def route_of(item: AgendaItem) -> Route:

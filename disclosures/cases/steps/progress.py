@@ -125,7 +125,8 @@ class Progress:
     def _returned_links(self, letter: Letter, paper: str) -> list[Link]:
         links = [*self.links(f"返戻された{paper}", "view_letter", letter.pk)]
         if not letter.is_to_third_party and letter.kind != LetterKind.TRANSFER:
-            links += self.links("請求者の住所を編集", "look_at_requester")
+            edits = self.links("請求者の住所を編集", "look_at_requester")
+            links += [Link(link.label, f"{link.url}?for=edit") for link in edits]
         if "issue_letter" in self.may:
             links.append(Link("再送しない（書類の取消し）", reverse("cancel_dispatch", args=[letter.dispatch_key])))
         return links

@@ -5,6 +5,7 @@ from django.shortcuts import render
 from django.urls import reverse
 from django.views.decorators.http import require_GET
 
+from councils.letters import queries
 from councils.meetings.letter_cells import letter_cells
 from councils.meetings.sections import RESULTS
 from councils.meetings.views.frame import MeetingPage, Roster
@@ -20,6 +21,14 @@ _ACTIONS = ["draft_opinion", "create_followup", "undo_outcome", "name_ward_side"
 @require_GET
 def meeting_results(request: SignedInRequest, pk: int) -> HttpResponse:
     return results_page(request, find_meeting(request, RESULTS, pk))
+
+
+def _open_opinions(page: MeetingPage) -> set[int]:
+    """Return the keys of the 答申書 whose conditions or opinion are no 要対応事項 yet."""
+    if "create_followup" not in page.may:
+        return set()
+    letters = queries.with_conditions().filter(item__meeting=page.meeting, item__follow_ups=None)
+    return set(letters.values_list("pk", flat=True))
 
 
 def results_page(request: SignedInRequest, meeting: Meeting, *, roster: Roster | None = None) -> HttpResponse:
@@ -41,6 +50,7 @@ def results_page(request: SignedInRequest, meeting: Meeting, *, roster: Roster |
             (part, [(Row(line, line.outcome), letters.get(line.item.pk)) for line in part.lines]) for part in page.parts
         ],
         "has_opinions": bool(letters),
+        "open_opinions": _open_opinions(page),
         "results": results,
         "opening": page.steps.opening(),
         "minutes": minutes,

@@ -53,6 +53,7 @@ def council():
     chair = hold_office(seat, office="chair", actor=SYSTEM)
     first, second = (add_item(asked, title=f"諮問する件{place}", actor=SYSTEM) for place in (1, 2))
     give_number(first, number=8, actor=SYSTEM)
+    scheduled = carry_on(accepted(department=Department.objects.get(name="収納課")), "scheduled")
     of_the_meeting = [
         "view_meeting",
         "run_meeting",
@@ -93,7 +94,7 @@ def council():
         Page("correct_consultation_number", "shingikai", [first.pk]),
         Page("number_consultation", "shingikai", [second.pk]),
         *[Page(name, "shingikai", [first.pk]) for name in ("consult_on_point", "withdraw_point", "choose_ground")],
-        Page("add_to_paper", "shingikai", [carry_on(accepted(), "scheduled").pk]),
+        Page("add_to_paper", "shingikai", [scheduled.pk]),
         Page("strike_out_consultation", "shingikai", [first.consultation_id]),
         Page("strike_out_appointment", "shingikai", [seat.pk]),
         Page("strike_out_term", "shingikai", [meeting.term_id]),

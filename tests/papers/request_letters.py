@@ -68,10 +68,11 @@ DOCUMENT = Fields(
     says={"pages": "47枚", "discs": "光ディスク2枚"},
     left_out={
         "it counts in the cost only": "colour_pages",
-        "the desk proposes it, and the office may change it": "purpose",
+        "only a notice that discloses under the Act names it": "purpose",
     },
     steers={CHOOSES: "current found_after"},
 )
+DISCLOSED_DOCUMENT = DOCUMENT.but(shown="purpose")
 UNNAMED_DOCUMENT = DOCUMENT.but(left_out={SECRET: "title pages discs"})
 TITLE_ONLY = DOCUMENT.but(left_out={OTHER_PAPER: "pages discs"})
 WITHHELD = Fields(shown="part reason", says={"ground": "法第78条第1項第2号"})

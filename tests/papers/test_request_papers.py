@@ -21,6 +21,7 @@ from tests.papers.request_letters import (
     CASE,
     CHOOSES,
     DECIDED_ON,
+    DISCLOSED_DOCUMENT,
     DOCUMENT,
     INTERNAL,
     LATER,
@@ -91,17 +92,24 @@ def further_decision(revision, result):
         outcome = OUTCOME.but(**told).but(shown="decided_on", left_out={NOT_ASKED: "part reason"})
         fields = declared(outcome=outcome, document=UNNAMED_DOCUMENT)
     else:
-        fields = declared(WISHING_CASE, outcome=DISCLOSING.but(**told), document=DOCUMENT, withheld=WITHHELD)
+        fields = declared(WISHING_CASE, outcome=DISCLOSING.but(**told), document=DISCLOSED_DOCUMENT, withheld=WITHHELD)
     return Variant(revision, "kind:letter", letter_of("decision", "outcome"), fields, build_rows)
 
 
 OLD = {"day": ORDINANCE_DAY}
 DECISIONS = [
-    decision("full", "full", case=WISHING_CASE, outcome=DISCLOSING),
+    decision("full", "full", case=WISHING_CASE, outcome=DISCLOSING, document=DISCLOSED_DOCUMENT),
     decision(
-        "discretion", "full", {"basis": "discretion"}, case=WISHING_CASE, outcome=DISCLOSING.but(says=SPECIAL_BASIS)
+        "discretion",
+        "full",
+        {"basis": "discretion"},
+        case=WISHING_CASE,
+        outcome=DISCLOSING.but(says=SPECIAL_BASIS),
+        document=DISCLOSED_DOCUMENT,
     ),
-    decision("partial", "partial", case=WISHING_CASE, outcome=DISCLOSING, withheld=WITHHELD),
+    decision(
+        "partial", "partial", case=WISHING_CASE, outcome=DISCLOSING, document=DISCLOSED_DOCUMENT, withheld=WITHHELD
+    ),
     decision("refused", "refused", outcome=WITH_ABSENT_PART, withheld=REFUSED_PART),
     decision(
         "refused-without-titles",
@@ -289,7 +297,9 @@ LETTERS = [
         ),
         render=letter_of("decision"),
         fields={
-            "document": DOCUMENT.but(says={"colour_pages": "カラー5枚"}, steers={CHOOSES: "case referral outcome"}),
+            "document": DISCLOSED_DOCUMENT.but(
+                says={"colour_pages": "カラー5枚"}, steers={CHOOSES: "case referral outcome"}
+            ),
             "fees": Fields(
                 shown="sheet_cost colour_cost disc_cost other_costs payment reduction",
                 left_out={"it is paid with the request": "request_fee"},

@@ -11,7 +11,7 @@ from common import municipality
 from common.wareki import format_date
 from disclosures.cases.holders import Holders
 from disclosures.kinds import ACT_BEGINS, RequestKind, kinds_on
-from disclosures.models import DisclosureRequest, LetterKind
+from disclosures.models import DisclosureRequest, LetterKind, Method
 from disclosures.requesters.services.people import look_at_requester
 from history.writing import SYSTEM, Actor
 from organization.municipality import organ_name
@@ -48,7 +48,7 @@ def values(case: DisclosureRequest) -> Mapping[str, Any]:
     return {
         "ward": municipality.current().name,
         "organ": "、".join(map(organ_name, organs)),
-        "method": [case.wished_method],
+        "method": _ticked_methods(case.wished_method),
         "wished_on": format_date(case.wished_on) if case.wished_on else "",
         "information": _lines(case.opened("information"), _earlier_disclosure(case)),
         "name": _lines(person["kana"], person["name"]),
@@ -115,6 +115,13 @@ def blank_forms(day: date) -> dict[str, str]:
 def title_of(kind: str) -> str:
     """「開示請求書」「委任状」."""
     return OTHER_FORMS.get(kind) or f"{RequestKind(kind).label}書"
+
+
+def _ticked_methods(method: str) -> list[str]:
+    """The form has a box for viewing and one for copies, and none for both."""
+    if method == Method.BOTH:
+        return [Method.READING.value, Method.COPY.value]
+    return [method]
 
 
 def _lines(*texts: str) -> str:

@@ -38,7 +38,7 @@ EVENT_BUTTONS = {
     ("record_appeal_event", "申立人に結果を通知した"): "AppealEvent.happened_on",
     ("record_distribution", "送付を登録*"): "Distribution.distributed_on",
     ("record_death", "死亡を登録"): "DisclosureRequest.death_known_on Outcome.decided_on",
-    ("record_payment", "費用の受領を登録"): "Payment.paid_on DisclosureRequest.closed_on",
+    ("record_payment", "費用の受領を登録"): "Execution.paid_on Payment.paid_on DisclosureRequest.closed_on",
     ("record_payment", "費用の減免を登録"): "Payment.paid_on DisclosureRequest.closed_on",
     ("record_remedy", "実施した日を登録"): "Referral.remedied_on",
     ("record_request_remedy", "実施した日を登録"): "DisclosureRequest.remedied_on",

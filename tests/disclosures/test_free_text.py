@@ -168,6 +168,10 @@ HELD = {"is_held": "yes", "absent_reason": ""}
 HELD |= {f"document-{number}-has_withheld": "yes" for number in range(1, 5)}
 HELD |= {f"document-{number}-purpose": "other" for number in range(1, 5)}
 BLANKS = {f"blank_{place}": text for place, text in enumerate([TODAY, LATER, "9", "17", "3", "110"], 1)}
+# These take only a day, an hour or a number, which the walk's text of 開示の実施 does not have.
+NO_VALUES = {
+    f"value_{name}": "" for name in ("first_day", "last_day", "opens", "closes", "preparation_days", "postage")
+}
 
 
 def ticket(w):
@@ -224,7 +228,7 @@ WALKS = [
     (COPY, "view_copy document"),
     (COPY, "return_copy document", {}, "office_head"),
     (at.decided, "remove_outcome case outcome"),
-    (DRAFTED, "edit_letter case letter"),
+    (DRAFTED, "edit_letter case letter", NO_VALUES),
     (WAITING, "approve_dispatch dispatch", {}, "office_head"),
     (OWED, "issue_letter case letter", {"approved_on": TODAY}),
     (at.letter_sent, "record_sending dispatch"),

@@ -14,6 +14,7 @@ from disclosures.cases.sheets.request_form import blank_form
 from disclosures.kinds import kinds_on
 from disclosures.letters.drafting import SHARED, code_of
 from disclosures.letters.services import words_of
+from disclosures.letters.values import MARK
 from disclosures.models import Letter, LetterKind, OutcomeKind, Proves
 from disclosures.requesters.services.people import Proof
 from organization.models import Role
@@ -165,7 +166,9 @@ def test_each_layout_is_drafted_from_with_every_place_filled(letters):
     for layout in SheetLayout.objects.filter(code__startswith="letter-").exclude(code=SHARED):
         is_old = layout.valid_to == date(2023, 4, 1)
         assert (layout.code, is_old) in used, layout
-    assert not [letter for letter in letters if "{" in json.dumps(words_of(letter))[1:].replace('{"', "")]
+    for letter in letters:
+        texts = json.dumps(words_of(letter), ensure_ascii=False).replace('{"', "").replace('"values": {}', "")
+        assert ("{" in texts, MARK in texts) == (False, False), letter
 
 
 def test_why_a_request_is_refused_is_offered_from_the_articles_about_its_kind():

@@ -3,14 +3,14 @@
 from collections.abc import Collection, Iterator
 from datetime import date
 
-from django.db.models import Case, Value, When
+from django.db.models import Case, QuerySet, Value, When
 
 from common.wareki import format_date
 from councils.letters import drafting, queries
 from councils.letters.services import drafts, issues
-from councils.models import CouncilLetter
+from councils.models import CouncilLetter, Distribution, LetterKind, MeetingPaper, MeetingStatus
 from dispatches.kinds import COUNCIL, Description, LayoutUse, Options, PaperKind, finished_page
-from dispatches.models import Dispatch, Way
+from dispatches.models import Approval, Dispatch, Status, Way
 from dispatches.omissions import sheet_use
 from dispatches.services.rows import of_draft
 from history.errors import DomainError
@@ -85,6 +85,16 @@ class CouncilLetters(PaperKind):
 
     def follow_cancellation(self, dispatch: Dispatch, on: date, actor: Actor) -> None:
         issues.pass_on(self.get(dispatch.row), "は、取り消されました。", on, actor)
+
+    def held_back(self) -> QuerySet[CouncilLetter]:
+        """A 諮問書 goes with its meeting's packet, while that is still to be sent."""
+        sent = Distribution.objects.filter(paper=None, distributed_on__isnull=False).values("meeting")
+        ahead = [MeetingStatus.PREPARING, MeetingStatus.CONVENED]
+        papers = MeetingPaper.objects.filter(is_removed=False, file__isnull=False, meeting__status__in=ahead)
+        digests = papers.exclude(meeting__in=sent).values("file__digest")
+        unsent = Dispatch.objects.filter(kind=self.code, status=Status.ISSUED, returns=[])
+        keys = unsent.exclude(approval=Approval.OWED).values("row")
+        return CouncilLetter.objects.filter(kind=LetterKind.CONSULTATION, file__digest__in=digests, pk__in=keys)
 
     def marks(self, keys: Collection[int]) -> dict[int, str]:
         mark = Case(When(queries.is_off_the_agenda(), then=Value("次第から削除")), default=Value("要訂正"))

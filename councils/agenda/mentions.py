@@ -91,7 +91,9 @@ def on_record(user: User, record: RecordVersion) -> SafeString:
 
 def _notes(condition: Q, proposal_key: int) -> SafeString:
     has_opinion = Q(outcome__is_undone=False, outcome__opinion__gt="")
-    found = _mentions(AgendaItem.objects.filter(condition, ~Q(point="") | has_opinion))
+    items = AgendaItem.objects.filter(condition, ~Q(point="") | has_opinion)
+    # Most proposals have none, and the query for their rows is long.
+    found = _mentions(items) if items.exists() else []
     if not found:
         return mark_safe("")
     return render_to_string("councils/_record_mentions.html", {"mentions": found, "proposal_key": proposal_key})

@@ -68,7 +68,6 @@ def council():
         "meeting_attendance",
         "take_chair",
         "name_ward_side",
-        "meeting_minutes",
         "meeting_papers",
         "add_meeting_paper",
     ]

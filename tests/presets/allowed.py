@@ -95,6 +95,7 @@ OWN_ACTS = {
     "link_activity": "",
     "number_activity": "",
     "number_consultation": "Consultation.given_on",
+    "put_on_agenda": "Consultation.given_on",  # the day of numbering
     "open_survey": "Survey.opened_on SurveyRow.starts_on",
     "operate_on_import": "",
     "plan_safeguards": "",

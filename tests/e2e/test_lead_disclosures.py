@@ -164,6 +164,8 @@ def test_the_decision_shows_what_it_asks_for_and_a_late_preview_keeps_what_was_t
     held = []
     page.route(lambda url: "step=" in url, lambda route: held.append(route), times=1)
     page.locator("[name=kind][value=partial]").check()
+    expect(page.locator("[name=absent_part]")).to_be_hidden()
+    page.get_by_text("一部を保有していないとき").click()
     expect(page.locator("[name=absent_part]")).to_be_visible()
     purpose = page.locator("[name^=text_purpose]")
     purpose.fill("健康相談")

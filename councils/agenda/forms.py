@@ -181,7 +181,8 @@ class AddItemForm(ItemForm):
 class PointForm(StepForm):
     point = text_box(
         "どの点について意見を聴きますか",
-        help_text="専門的な知見が特に必要な論点を、諮問書に記載します（法第129条）。案件の可否は、諮問しません。",
+        help_text="意見を聴く案を入力します。例：映像の保存期間を30日とすること。"
+        "専門的な知見が特に必要な論点に限り、案件の可否は諮問しません（法第129条）。",
         error_messages={"required": "意見を聴く論点を入力してください。案件の可否は、諮問できません。"},
     )
     ground = forms.ChoiceField(

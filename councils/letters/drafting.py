@@ -139,7 +139,7 @@ def _conclusion(letter: CouncilLetter, outcome: Outcome) -> str:
     if outcome.item.point:
         request = issued_request(letter.consultation_id)
         question = request.question if request and not request.upload_id else outcome.item.point
-        sentence = f"諮問事項：{_with_plain_breaks(question)}\nこの点については、{outcome.label}ものと認めます。"
+        sentence = f"諮問のあった「{''.join(question.splitlines())}」については、{outcome.label}ものと認めます。"
     if outcome.phrase == outcome.label:
         return sentence
     return f"{sentence}\n{outcome.phrase}"

@@ -32,7 +32,7 @@ from incidents.models import (
     Style,
 )
 from incidents.publication.corrections import former_figure, require_present_figures
-from incidents.publication.wording import FOR_OUTSIDE, is_worded
+from incidents.publication.wording import FOR_OUTSIDE, is_bare, is_worded, public_words
 from incidents.statements import completeness, composition, form_items, joint_releases, outside
 from incidents.statements.comparison import numbers_in
 from incidents.statements.contacts import contact_on, without_leavers
@@ -176,6 +176,8 @@ def require_same_figures(statement: Statement) -> None:
 def needs_wording(statement: Statement) -> bool:
     """Whether the office has still to write what this paper tells outsiders."""
     incident = statement.incident
+    if statement.kind == StatementKind.COUNCIL_REPORT:
+        return is_bare(public_words(incident))
     if statement.kind not in FOR_OUTSIDE:
         return False
     has_lines = statement.kind == StatementKind.PRESS_RELEASE and incident.has_private_note

@@ -222,7 +222,7 @@ class WordedStatementView(StatementView, ServiceFormView):
 
     def get(self, request: HttpRequest, *args: Any, **kwargs: Any) -> HttpResponse:
         row = self.object
-        is_draft = row.kind in FOR_OUTSIDE and row.status == StatementStatus.DRAFT
+        is_draft = row.kind in (*FOR_OUTSIDE, StatementKind.COUNCIL_REPORT) and row.status == StatementStatus.DRAFT
         if is_draft and is_bare(public_words(row.incident)) and not Standing.of(STATEMENTS, row).dispatch.approval:
             return go_to(request, paper_url(row.incident, row))
         return super().get(request, *args, **kwargs)

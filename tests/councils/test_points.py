@@ -104,7 +104,7 @@ def test_c3_a_point_is_asked_and_answered_with_an_opinion_under_one_item(item, c
     for words in (
         "諮問第１号",
         "の論点について（答申）",
-        f"{POINT}この点については、差し支えない",
+        f"「{POINT}」については、差し支えない",
         f"付帯意見{OPINION}",
         POINT,
     ):

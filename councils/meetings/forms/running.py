@@ -119,10 +119,11 @@ class SettleForm(ItemsForm):
         return method or Method.NONE
 
     def _label(self, result: Result) -> str:
-        """Where points and other 諮問 are both open, a choice has the words of both."""
+        """Word it for the ticked 諮問, or else for those that are open. Only a mixture has the words of both."""
         if result == Result.CONTINUED:
             return _CONTINUED
         asked = [line.item for line in self.lines.values() if line.item.block.kind != BlockKind.REPORT]
+        asked = [item for item in asked if str(item.pk) in self.ticked] or asked
         if result not in POINT_WORDS or not any(item.point for item in asked):
             return str(result.label)
         if all(item.point for item in asked):

@@ -85,7 +85,7 @@ def draft(page, kind, law=""):
     if law:
         field(page, "法律").select_option(label=law)
     page.get_by_role("button", name="下書き作成").click()
-    if kind == "本人への通知":  # the first paper for outside
+    if kind in ("本人への通知", "審議会への報告"):  # the first paper for outside
         field(page, "問合せ先の電話番号").fill("000-0000")
         say_what_happened(page, "メールアドレス", "mail", "他の受信者")
         page.get_by_role("button", name="この文で確定").click()

@@ -50,13 +50,18 @@ def heading_of(line: Line) -> str:
     return f"{_place(line)}{line.consultation_mark}{line.item.asked_title}{papers}"
 
 
+def explanation_of(line: Line) -> str:
+    """Return the line that is printed beside the item's explainer."""
+    return f"――― {_papers(line)}に基づいて説明 ―――" if line.papers else "――― 説明 ―――"
+
+
 def lines_before(line: Line) -> list[Utterance]:
     """Return the unsaved lines that open an item: its heading, and its explainer if one was entered."""
     item = line.item
     point = f"諮問事項（論点）：{item.point}".splitlines() if item.point else []
     found = [Utterance(kind=LineKind.HEADING, item=item, text="\n".join([heading_of(line), *point]))]
     if item.explainer:
-        text = f"――― {_papers(line)}に基づいて説明 ―――" if line.papers else "――― 説明 ―――"
+        text = explanation_of(line)
         found.append(Utterance(kind=LineKind.EXPLANATION, item=item, speaker=item.explainer, text=text))
     return found
 
@@ -82,14 +87,14 @@ def ward_side_of(meeting: Meeting) -> list[str]:
 
 
 def _hours_of(meeting: Meeting) -> dict[int, str]:
-    """Return 「（14時20分から）」 by the attendance of each member who came late or left early."""
+    """Return 「（午後2時20分から）」 by the attendance of each member who came late or left early."""
     stretches: dict[int, list[str]] = defaultdict(list)
     for row in Presence.objects.filter(attendance__meeting=meeting, is_removed=False):
         words = ""
         if row.arrived_at and (meeting.starts_at is None or row.arrived_at > meeting.starts_at):
-            words += f"{row.arrived_at.hour}時{row.arrived_at.minute:02}分から"
+            words += f"{_full_clock(row.arrived_at)}から"
         if row.left_at and (meeting.ends_at is None or row.left_at < meeting.ends_at):
-            words += f"{row.left_at.hour}時{row.left_at.minute:02}分まで"
+            words += f"{_full_clock(row.left_at)}まで"
         if words:
             stretches[row.attendance_id].append(words)
     return {key: f"（{'・'.join(parts)}）" for key, parts in stretches.items()}
@@ -102,11 +107,15 @@ def _when(meeting: Meeting) -> str:
         return f"{day}　{WRITTEN}（回答期限　{format_date(meeting.replies_due_on)}）"
     if meeting.starts_at is None:
         return day
-    starts = _clock(meeting.starts_at, ("午前", "午後")[meeting.starts_at.hour >= 12])
+    starts = _full_clock(meeting.starts_at)
     if meeting.ends_at is None:
         return f"{day}{starts}から"
     half = "午後" if meeting.ends_at.hour > 12 and meeting.starts_at.hour < 12 else ""
     return f"{day}{starts}から{_clock(meeting.ends_at, half)}まで"
+
+
+def _full_clock(at: time) -> str:
+    return _clock(at, "午後" if at.hour >= 12 else "午前")
 
 
 def _clock(at: time, half: str) -> str:

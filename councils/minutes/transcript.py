@@ -86,7 +86,7 @@ def read_transcript(text: str, meeting: Meeting, lines: Sequence[Line]) -> Trans
         for speech in takewhile(lambda speech: speech.item is None, found.speeches):
             speech.opens = True
     if renamed:
-        found.notes.append(f"委員の氏名を置き換えました（{'、'.join(f'{a}→{b}' for a, b in renamed.items())}）。")
+        found.notes.append(f"発言者の欄の氏名を置き換えました（{'、'.join(f'{a}→{b}' for a, b in renamed.items())}）。")
     if headings:
         found.notes.append(f"見出しの行は、発言に含めていません（{'、'.join(headings.values())}）。")
     return found

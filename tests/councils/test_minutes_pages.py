@@ -188,13 +188,13 @@ def test_the_page_of_long_minutes_asks_no_more_than_that_of_short_ones(secretary
     minutes = begin_minutes(meeting, actor=SYSTEM)
     add_utterance(minutes, speaker="委員", text="伺います。", actor=SYSTEM)
     secretary.get(page("view_minutes", minutes))
-    with django_assert_num_queries(22):
+    with django_assert_num_queries(24):
         secretary.get(page("view_minutes", minutes))
     for number in range(20):
         Utterance(minutes=minutes, position=100 + number, speaker="委員", text="はい。").save_as(
             SYSTEM, action="add_utterance"
         )
-    with django_assert_num_queries(22):
+    with django_assert_num_queries(24):
         secretary.get(page("view_minutes", minutes))
 
 

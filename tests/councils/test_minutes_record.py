@@ -82,8 +82,8 @@ def test_the_published_minutes_have_the_real_explainer_the_late_member_and_the_c
     assert minutes.members.endswith(f"\n欠席：{late}")
     record_presence(late, came=True, stretches=[(time(10, 30), None)], actor=SYSTEM)
     minutes.refresh_from_db()
-    assert sheets.values(minutes)["members"].endswith(f"、{late}（10時30分から）")
-    assert opened(client, minutes)["members"].endswith(f"、{late}（10時30分から）")
+    assert sheets.values(minutes)["members"].endswith(f"、{late}（午前10時30分から）")
+    assert opened(client, minutes)["members"].endswith(f"、{late}（午前10時30分から）")
     remark = minutes.utterances.get(speaker="委員")
     write(client, minutes, **{f"text-{remark.pk}": "三年で消しますか。", "then": "send"})
     write(client, minutes, then="settle")
@@ -240,3 +240,19 @@ def test_the_page_of_publication_leads_a_correction_to_its_own_page(client, meet
     url = reverse("confirm_publication", args=[minutes.pk])
     places = {client.get(url)["Location"], client.post(url, {SUBMIT: AS_OFFERED})["Location"]}
     assert places == {reverse("republish_minutes", args=[minutes.pk])}
+
+
+def test_a_members_name_within_a_remark_is_pointed_out_until_the_publication(client, meeting):
+    member = meeting.attendances.first().member.store_as(SYSTEM, action="edit_appointment", surname="中村")
+    minutes = begin_minutes(adjourned(meeting), actor=SYSTEM)
+    warning = f"{member.surname}委員（発言中の委員の氏名）"
+    assert "委員の氏名" not in write(client, minutes, **{"said-opening": "（会長）中村橋の件です。"}).text
+    assert (
+        warning
+        in write(client, minutes, **{"said-closing": "（会長）中村委員の質問は以上ですね。", "then": "send"}).text
+    )
+    url = reverse("settle_minutes", args=[minutes.pk])
+    assert client.post(url, {"reason": ""}).status_code == 422
+    assert client.post(url, {"reason": "本人の了解を得たため"}).status_code == 303
+    for page in (minutes.get_absolute_url(), reverse("confirm_publication", args=[minutes.pk])):
+        assert "発言の中に、委員の氏名があります" in client.get(page).text

@@ -15,6 +15,7 @@ from common.validators import long_text, text_up_to
 from councils.minutes.absentees import absentees
 from councils.minutes.arrangement import OPENING, Section, agenda_lines, arranged, sections_of
 from councils.minutes.changes import following_headings
+from councils.minutes.drafting import explanation_of
 from councils.minutes.forms.minutes import SPEAKERS
 from councils.minutes.forms.ward_side import SpeakerFieldsForm
 from councils.minutes.offers import titles_in
@@ -144,13 +145,14 @@ class MinutesEditorForm(SpeakerFieldsForm):
     def parts(self) -> list[dict[str, Any]]:
         """Return each section with its explainer's fields, its rows of this page, and its box for more speech."""
         numbers = {row.pk: number for number, row in enumerate(self.utterances, self.page.start_index())}
+        explanations = {line.item: explanation_of(line) for line in self.lines}
         found = []
         for section in self.sections:
             item = section.item if section.key and section.item in self.explained else None
             found.append(
                 {
                     "section": section,
-                    "explainer": item and self.explainer_fields(item),
+                    "explainer": item and self.explainer_fields(item) | {"line": explanations[item]},
                     "absent": [title for title in titles_in(item.explainer) if title in self.absent] if item else [],
                     "rows": [self._row(numbers[row.pk], row) for row in section.speech if row.pk in numbers],
                     "box": self[f"said-{section.key}"] if section.key else None,

@@ -15,6 +15,7 @@ from councils.minutes import editions
 from councils.minutes.changes import minutes_changes
 from councils.minutes.drafting import headings_of
 from councils.minutes.marks import unresolved
+from councils.minutes.member_names import member_names_in
 from councils.minutes.services.results import redraft_headings, redraft_lines, replace_invented_lines
 from councils.minutes.sheets import CODE
 from councils.models import (
@@ -246,10 +247,11 @@ def update_headings(
 
 
 def marks_left(minutes: Minutes) -> list[str]:
-    """未確認の印 in the headings and utterances."""
+    """未確認の印 in the headings and utterances, and members' names within what was said."""
     texts = [getattr(minutes, name) for name in HEADINGS]
     texts += minutes.utterances.filter(is_removed=False, kind="").values_list("text", flat=True)
-    return [mark for text in texts for mark in unresolved(text)]
+    marks = [mark for text in texts for mark in unresolved(text)]
+    return marks + [f"{name}（発言中の委員の氏名）" for name in member_names_in(minutes)]
 
 
 def beside_closed(minutes: Minutes) -> int:

@@ -17,6 +17,7 @@ from councils.minutes.absentees import absentees
 from councils.minutes.arrangement import arranged
 from councils.minutes.changes import minutes_changes
 from councils.minutes.forms.minutes_editor import MinutesEditorForm
+from councils.minutes.member_names import member_names_in
 from councils.minutes.results import invented_lines
 from councils.minutes.services import minutes as services
 from councils.minutes.services import minutes_editing
@@ -135,6 +136,7 @@ def _page(request: SignedInRequest, minutes: Any, form: MinutesEditorForm | None
     if "save_minutes" not in may:
         is_settled = minutes.status == MinutesStatus.SETTLED
         context["is_changed"] = correction is not None and bool(editions.changes(correction))
+        context["member_names"] = member_names_in(minutes) if "publish_minutes" in may else []
         context["fragment"] = sheet_html(CODE, minutes)
         context["unpublishable"] = services.publication_refusal(minutes.meeting) if is_settled else None
         return answer_form(request, "councils/minutes.html", context, invalid=form is not None)

@@ -1,0 +1,22 @@
+"""Finds members' names within what was said, which would tell readers who the unnamed 「委員」 was."""
+
+from common.text import name_key
+from councils.models import Member, Minutes
+from councils.models.minutes import LineKind
+
+# A surname by itself may be a place or an ordinary word.
+_ADDRESSES = ("委員", "副会長", "会長", "さん", "先生", "氏", "様")
+
+
+def member_names_in(minutes: Minutes) -> list[str]:
+    """Return each as 「山田委員」. Imported minutes and those of earlier releases stay as they are."""
+    if not minutes.follows_record:
+        return []
+    rows = minutes.utterances.filter(is_removed=False).exclude(kind=LineKind.HEADING).exclude(item__is_public=False)
+    text = name_key("。".join(rows.values_list("text", flat=True)))
+    found = []
+    for member in Member.objects.filter(appointments__attendances__meeting=minutes.meeting_id):
+        endings = [*_ADDRESSES, *filter(None, [member.given_name, member.bracketed])]
+        for surname in (member.surname, *(former["surname"] for former in member.former_names)):
+            found += [surname + ending for ending in endings if name_key(surname + ending) in text]
+    return list(dict.fromkeys(found))

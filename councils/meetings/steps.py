@@ -274,6 +274,7 @@ class MeetingSteps:
         minutes = self.minutes
         if minutes is not None and rules.may_on(self.user, "view_minutes", minutes):
             page = minutes.get_absolute_url()
+            links = [link for link in links if link.label != "会議要録を表示"]  # a wait for 決裁 has such a link too
             if step.button is None or step.button.url != page:
                 links.append(Link("会議要録を表示", page))
         elif minutes is not None:

@@ -175,6 +175,7 @@ _COUNT = _by_value(lambda rows: f"{len(rows)}件（内容は保存値のとお�
 NAMERS: dict[str, Namer] = {
     "assessments.assessment.shown": _ISSUED,
     "audits.trailcheck.found": _by_value(_faults),
+    "councils.agendaitem.matter_keys": _COUNT,
     "councils.consultation.series": _by_value(_series),
     "councils.meeting.series": _by_value(_series),
     "councils.minutescorrection.before": _ISSUED,

@@ -52,7 +52,7 @@ class PrecedentListView(ListView):
     caption = "審議会の議題。新しい会議の順。"
     ordering = ["-meeting__held_on", "-meeting", "block__position", "position", "pk"]
     only = [
-        "title", "meeting__series", "meeting__number", "meeting__held_on", "meeting__body__short_name",
+        "title", "point", "meeting__series", "meeting__number", "meeting__held_on", "meeting__body__short_name",
         "consultation__number", "outcome__result", "outcome__phrase", "outcome__is_undone",
     ]  # fmt: skip
     columns = [

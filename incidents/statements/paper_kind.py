@@ -113,7 +113,7 @@ class Statements(PaperKind):
     def cautions(self, row: Any) -> Iterator[str]:
         yield from cautions_of(row)
         uses_summary = row.kind in (*FOR_OUTSIDE, StatementKind.COUNCIL_REPORT)
-        if uses_summary and any(is_bare(public_words(one)) for one in incidents_of(row)):
+        if uses_summary and any(is_bare(public_words(incident)) for incident in incidents_of(row)):
             yield "事故の対外的な概要が定型文のままです。何があったかが伝わる文になっているか、確認してください。"
         if row.kind == StatementKind.NOTICE and (count := notice_recipients(row)[2]):
             yield f"この通知の対象は{count:,}人です。実際に送付した人数は、発出のときに記録します。"

@@ -14,7 +14,7 @@ def items_without_report() -> QuerySet:
 
     The model is looked up by name, because the councils import this app.
     """
-    items = apps.get_model("councils", "AgendaItem").objects
+    items = apps.get_model("councils", "AgendaItem").objects.all()
     items = items.filter(incident=OuterRef("pk"), is_removed=False, meeting__status__in=_COMING)
     papers = apps.get_model("councils", "MeetingPaper").objects.filter(item=OuterRef("pk"), is_removed=False)
     issued = Statement.objects.issued().filter(incident=OuterRef("incident"), kind=StatementKind.COUNCIL_REPORT)

@@ -149,10 +149,10 @@ def test_papers_are_renumbered_along_the_agenda_until_one_has_been_sent(meeting,
     ]
     visitor = Visitor(secretary)
     page = visitor.open(meeting.get_absolute_url())
-    assert "振り直す" not in press(visitor, page, "次第の順に資料番号を振り直す").response.text
+    assert "次第の順に変更" not in press(visitor, page, "資料番号を次第の順に変更").response.text
     assert [meeting.papers.get(pk=paper.pk).label for paper in papers] == ["資料1", "資料2", "資料2-1", "資料3"]
     distribute(meeting, pdf(), actor=SYSTEM)
-    assert "振り直せません" in press(visitor, page, "次第の順に資料番号を振り直す").response.text
+    assert "振り直せません" in press(visitor, page, "資料番号を次第の順に変更").response.text
 
 
 def test_a_packet_that_failed_says_why_and_can_be_made_with_marks(meeting, secretary):

@@ -29,6 +29,7 @@ _ADDS = "other values are stored too, and who is entered already is counted as s
 NOT_ONCE = {
     "add_missing_sheet": "takes no words, and adds a sheet of another kind through `add_records`",
     "add_records": "each sheet has a token of its own, so another activity is added too",
+    "begin_left_report": "takes the draft that exists, and a new one comes from `draft_statement`",
     "begin_record": "a part of `add_records` and `start_proposal`",
     "build": "saves nothing",
     "designate_staff": _ADDS,

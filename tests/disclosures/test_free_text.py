@@ -73,6 +73,7 @@ NOT_FREE = {
     "* disclosure": "a request's number",
     "* same_as": "a request's number",
     "advance_request blank_N": "the days, hours and postage of 開示の実施",
+    "edit_letter value_*": "the same values, which refuse any other text",
 }
 NOT_STORED = {
     "find_words words": "searched for, and shown on the answering page",

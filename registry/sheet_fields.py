@@ -1,0 +1,41 @@
+"""Where each field of a 業務登録 is printed, and which question asks for it."""
+
+from dataclasses import dataclass
+
+
+@dataclass(frozen=True)
+class EntryField:
+    """A field of an activity or a file. A custom field needs none: its name is its cell and its question.
+
+    cell      the key of the printed row; empty where the sheet does not print it
+    question  the key in fixtures/filing.toml; empty where a step of the procedure sets it
+    """
+
+    name: str
+    cell: str = ""
+    question: str = ""
+
+
+ACTIVITY_FIELDS = (
+    EntryField("number_as_printed", "number", "number"),
+    EntryField("name", "name", "name"),
+    EntryField("purpose", "purpose", "purpose"),
+    EntryField("department", "department"),
+    EntryField("responsible", "responsible", "responsible"),
+    EntryField("subjects", "subjects", "subjects"),
+    EntryField("persons", "persons", "persons"),
+    EntryField("item_kinds", "item_kinds", "item_kinds"),
+    EntryField("items", "items", "items"),
+    EntryField("collected_from", "collected_from", "collection"),
+    EntryField("collection_note", "collected_from", "collection"),
+    EntryField("collecting_forms", "forms", "forms"),
+    EntryField("media", "media", "media"),
+    EntryField("has_sensitive", "sensitive", "categories"),
+    EntryField("has_deceased", "deceased", "deceased"),
+    EntryField("started_on", "started_on", "start"),
+    EntryField("registered_on", "registered_on"),
+    EntryField("registered_on", "changed_on"),
+    EntryField("abolished_on", "abolished_on"),
+    EntryField("is_searchable", question="keeping"),
+    EntryField("starts_on", question="change_day"),
+)

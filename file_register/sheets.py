@@ -42,7 +42,10 @@ def context(values: Values, layout: Mapping[str, Any], baseline: Values | None =
     # Residents may read the 単票 itself at the counter, so what is not public goes on a page of its own.
     internal_rows = custom_sheets.rows([box for box in custom if not box.is_public and box.text])
     twin = form.option_row("twin", inline=True)
-    return {"sheet": form.heading(), "rows": rows, "twin": twin, "internal_rows": internal_rows}
+    after_kind = ROWS.index("kind") + 1
+    internal_cells = custom_sheets.rows([custom_sheets.marked(box) for box in custom if not box.is_public])
+    cells = [*rows[:after_kind], twin, *rows[after_kind:], *internal_cells]
+    return {"sheet": form.heading(), "rows": rows, "twin": twin, "internal_rows": internal_rows, "cells": cells}
 
 
 def values(version: PersonalFileVersion) -> Mapping[str, Any]:

@@ -149,6 +149,10 @@ class Filler:
         long = line_count(self._plain(self.values, key)) > LONG_LINES
         return Row(key, self._label(key), "lines", [self.text(key)], long, self.changed(key))
 
+    def optional_row(self, key: str) -> Row | None:
+        """A row of text that is printed only while it has a value, or has just lost it."""
+        return self.text_row(key) if self.values.get(key) or self.changed(key) else None
+
     def phrase_row(self, key: str, phrases: Sequence[str], keys: Sequence[str]) -> Row:
         """A row of fixed phrases, one per line, in which `keys` are filled."""
         long = sum(line_count(self._plain(self.values, each)) for each in keys) > LONG_LINES

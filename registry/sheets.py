@@ -25,7 +25,6 @@ from registry.models import ActivityVersion, CustomField, with_forms
 
 CODE = "activity"
 TEMPLATE = "registry/_sheet_activity.html"
-_TEXTS = ["name", "purpose", "department", "responsible", "subjects", "persons", "items", "forms", "media"]
 _NOTE_PLACE = re.compile(r"（\{collection_note\}）|\{collection_note\}")
 _DATES = ["started_on", "registered_on", "changed_on", "abolished_on"]
 
@@ -40,17 +39,21 @@ def context(values: Values, layout: Mapping[str, Any], baseline: Values | None =
     With `baseline` (the same keys) what differs from it is marked.
     """
     form = Filler(values, _with_note_at_tick(layout, values), baseline)
-    return {
-        "sheet": form.heading(),
-        "number": form.number_row("number"),
-        **{key: form.text_row(key) for key in [*_TEXTS, *_DATES]},
-        "item_kinds": form.option_row("item_kinds"),
-        "collected_from": form.option_row("collected_from", ["collection_note"], inline=True),
-        "sensitive": form.option_row("sensitive", inline=True),
-        "deceased": form.option_row("deceased", inline=True),
-        "custom": custom_sheets.rows([custom_sheets.marked(box) for box in values.get(custom_sheets.KEY, [])]),
-        "links": [form.option_row(key, inline=True) for key in links.BOXES if key in layout["wording"]["labels"]],
-    }
+    rows = [
+        form.number_row("number"),
+        *map(form.text_row, ["name", "purpose", "department", "responsible", "subjects", "persons"]),
+        form.option_row("item_kinds"),
+        form.text_row("items"),
+        form.option_row("collected_from", ["collection_note"], inline=True),
+        form.text_row("forms"),
+        form.text_row("media"),
+        form.option_row("sensitive", inline=True),
+        form.option_row("deceased", inline=True),
+        *custom_sheets.rows([custom_sheets.marked(box) for box in values.get(custom_sheets.KEY, [])]),
+        *map(form.text_row, _DATES),
+        *(form.option_row(key, inline=True) for key in links.BOXES if key in layout["wording"]["labels"]),
+    ]
+    return {"sheet": form.heading(), "rows": rows}
 
 
 def _with_note_at_tick(layout: Mapping[str, Any], values: Values) -> Mapping[str, Any]:

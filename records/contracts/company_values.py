@@ -6,13 +6,17 @@ from typing import cast
 from history import side_effects
 from records.contracts.companies import QUESTION, Companies, is_respelling, is_said_to_be_same, is_same_company
 from records.models import OutsourcingVersion, RecordVersion
+from records.sheets.fields import Owner
 from records.sheets.kinds import OUTSOURCING
 from records.sheets.kinds.base import is_empty
 from registry.coming import Merge
 
+# A field that no 変更 copies needs no guard.
+COMPANY_FIELDS = tuple(name for name in OUTSOURCING.owned_by(Owner.COMPANY) if name not in OUTSOURCING.not_copied)
+# These belong to one contract with the company. Its other fields outlast a renewal.
 _SIGNATURE = ("contract_number", "clauses_signed_on")
-_PARTIES = ("partner_address", "onward_partners", "subcontracts")
-COMPANY_FIELDS = (*_PARTIES, *_SIGNATURE, "contract_from", "contract_to")
+_TERM = ("contract_from", "contract_to")
+_PARTIES = tuple(name for name in COMPANY_FIELDS if name not in (*_SIGNATURE, *_TERM))
 # Two companies may well have the same final recipient, or the same last day.
 TELLING_FIELDS = ("partner_address", "subcontracts", *_SIGNATURE)
 

@@ -175,6 +175,10 @@ def _ending(kind: RecordKind) -> list[Column]:
 def _resource(name: str, kind: RecordKind, *columns: Column) -> type[RecordResource]:
     """The kinds share most columns but not their order, which a class body could not express."""
     members = {"kind": kind, "__module__": __name__, **{column.attribute: column for column in columns}}
+    # Released columns keep their places, so a field that is declared later comes last.
+    for declared in kind.fields:
+        if declared.column == "" and declared.name not in members:
+            members[declared.name] = field_column(kind.model, declared.name)
     return type(RecordResource)(name, (RecordResource,), members)  # type: ignore[no-any-return,misc]
 
 
@@ -206,7 +210,6 @@ OutsourcingResource = _resource(
     ),
     _number_data(),
     _sensitive_data(),
-    *_plain(OUTSOURCING, "arrangement"),
 )  # fmt: skip
 LinkageResource = _resource(
     "LinkageResource",

@@ -11,7 +11,6 @@ from records.review.comparing import compared, text_of
 from records.review.services.completeness import missing_fields
 from records.sheets.data_categories import FIELDS as CATEGORIES
 from records.sheets.data_categories import NUMBER_WORDS, SENSITIVE_WORDS, UNCONFIRMED, items_of, unprinted
-from records.sheets.forms.by_kind import FORMS
 from records.sheets.kinds import kind_of
 from records.sheets.kinds.base import is_empty
 from web.interview import Answer
@@ -28,7 +27,7 @@ def answers_of(record: RecordVersion, records: Sequence[RecordVersion], *, may_e
     if record.is_end:
         return []
     replaced = cast(RecordVersion | None, record.replaces)
-    boxes = FORMS[kind_of(record).code].boxes | dict.fromkeys([*unprinted(record), ""], "")
+    boxes = {field.name: field.cell for field in kind_of(record).fields} | dict.fromkeys([*unprinted(record), ""], "")
     earlier = [] if replaced else records[: records.index(record)]
     urls, choices, shared = dict[str, str](), [], {*_LINKS}
     for page in pages_of(record):

@@ -3,6 +3,7 @@
 import re
 from collections.abc import Sequence
 from copy import copy, deepcopy
+from dataclasses import replace
 from datetime import date
 from typing import cast
 
@@ -13,7 +14,7 @@ from common.forms import WardForm
 from common.municipality import localize
 from organization.models import User
 from records.interview import stored
-from records.interview.script import Question, pages, present
+from records.interview.script import Question, pages
 from records.models import RecordVersion
 from records.planning.forms import QuestionsForm, intentions
 from records.planning.procedures import Plan
@@ -21,8 +22,10 @@ from records.review.checks.items import split_items
 from records.review.services.completeness import missing_fields
 from records.sheets import activity_values
 from records.sheets.data_categories import FIELDS as CATEGORIES
+from records.sheets.fields import SheetField
 from records.sheets.forms.by_kind import FORMS
 from records.sheets.forms.data_categories import show_suggestions
+from records.sheets.forms.parts import criterion_figures, with_criterion
 from records.sheets.kinds import KINDS, OUT_OF_PURPOSE, OUTSOURCING, RecordKind, is_judged_by_act, kind_of
 from records.sheets.kinds.base import partner_named
 from records.sheets.legal_grounds import BETWEEN_ORGANS, open_families
@@ -113,19 +116,36 @@ def _with_codes(data: QueryDict, choices: Sequence[Question]) -> QueryDict:
     return data
 
 
+def _shown_fields(question: Question, record: RecordVersion, cell: str) -> list[SheetField]:
+    """A cell that prints only folded fields, such as 責任者, opens just those."""
+    fields = question.sheet_fields(record)
+    printed = [field for field in fields if cell and field.cell == cell]
+    if printed and not question.choices and all(field.is_folded for field in printed):
+        return [replace(field, is_folded=False) for field in printed]
+    return fields
+
+
 class PageForm:
     """The editor's form with only the fields that `questions` ask, and their choices.
 
-    `offered`: the items of the 業務.
+    `offered`: the items of the 業務. `cell`: the row of the sheet from which it was opened.
     """
 
     def __init__(
-        self, data: QueryDict | None, record: RecordVersion, questions: Sequence[Question], offered: str = ""
+        self,
+        data: QueryDict | None,
+        record: RecordVersion,
+        questions: Sequence[Question],
+        offered: str = "",
+        *,
+        cell: str = "",
     ) -> None:
         self.record, self.questions = record, questions
         self.choices = [one for one in questions if one.choices]
-        self.names = [name for one in questions for name in one.names(record)]
-        targets = dict.fromkeys(filter(None, (one.target(record) for one in self.choices)))
+        self._fields = {question: _shown_fields(question, record, cell) for question in questions}
+        self.names = with_criterion(field.name for fields in self._fields.values() for field in fields)
+        written = dict.fromkeys(question.target(record) for question in self.choices)
+        targets = [name for name in written if name and name not in self.names]
         self.form = form = FORMS[kind_of(record).code](data and _with_codes(data, self.choices), instance=copy(record))
         if {*CATEGORIES} <= {*self.names}:
             for name in CATEGORIES:
@@ -203,14 +223,19 @@ class PageForm:
         self.form.optional_notes = self.form.optional_notes | {f"{question.key}_other": "「その他」の場合"}
 
     def _block(self, question: Question) -> Block:
-        form, names = self.form, present(self.record, question.fields)
+        form = self.form
+        shown = self._fields[question]
+        names = with_criterion(field.name for field in shown if not field.is_folded)
         fields = [form[name] for name in names or [question.key]]
+        if shown != question.sheet_fields(self.record):  # the question's words are about the other fields
+            heading = question.more_label if len(fields) > 1 else ""
+            return Block(question, heading, fields, [])
         if self.items in names and "registered_items" in form.fields:
             fields.insert(0, form["registered_items"])
             fields[1].label, fields[1].help_text = "ほかの項目", ""
             form.needed = form.needed - {self.items}
             form.optional_notes = form.optional_notes | {"registered_items": "必要なものだけを選択", self.items: ""}
-        more = [form[name] for name in present(self.record, question.more)]
+        more = [form[field.name] for field in shown if field.is_folded]
         other = form[f"{question.key}_other"] if question.choices else None
         return Block(question, question.word(*fields), fields, more, other)
 
@@ -221,6 +246,8 @@ class PageForm:
             return False
         given = form.cleaned_data
         self.values = {name: given[name] for name in [*self.names, *(one.name for one in self.texts)]}
+        if "criterion" in self.values:
+            self.values.update(criterion_figures(self.values.pop("criterion")))
         if picked := given.get("registered_items"):
             self.values[self.items] = "、".join(filter(None, [*picked, given[self.items]]))
         if given.get("partner_address") == "" and (partner := partner_named(given["partner_name"])):

@@ -10,6 +10,7 @@ from common.municipality import localize
 from organization import modules
 from records.interview import stored
 from records.models import RecordVersion
+from records.sheets.fields import SheetField
 from records.sheets.kinds import kind_of
 from web import interview
 
@@ -39,7 +40,12 @@ class Question(interview.Question):
 
     def names(self, record: RecordVersion) -> list[str]:
         """Its fields on this kind of sheet."""
-        return present(record, [*self.fields, *self.more])
+        return [field.name for field in self.sheet_fields(record)]
+
+    def sheet_fields(self, record: RecordVersion) -> list[SheetField]:
+        """Return the declarations that name this question, the folded ones last."""
+        own = [field for field in kind_of(record).fields if field.question == self.key]
+        return sorted(own, key=lambda field: field.is_folded)
 
     def target(self, record: RecordVersion) -> str:
         """The field that takes its sentences; empty for none."""

@@ -19,7 +19,7 @@ from records.review.checks.reading import Reading
 from records.review.services.completeness import missing_fields
 from records.sheets import sharing
 from records.sheets.carrying import said_on
-from records.sheets.kinds import OUTSOURCING, RecordKind, kind_of
+from records.sheets.kinds import OUTSOURCING, RecordKind, is_judged_by_act, kind_of
 from records.sheets.kinds.base import is_empty
 from web.interview import resume_at
 
@@ -32,6 +32,7 @@ _CONDITIONS: dict[str, Callable[[RecordVersion], bool]] = {
     "change": lambda record: record.is_change,
     "duty": lambda record: record.is_change or kind_of(record) is OUTSOURCING,
     "fixed_term": may_be_repeated,
+    "ordinance": lambda record: not is_judged_by_act(record) or bool(getattr(record, "criterion_type", None)),
     "other_company": lambda record: not getattr(record, "partner_is_open", True) and changes_company(record),
     "sensitive": lambda record: record.sensitive_data == "yes" or _finds("K7", record),
     "undecided": lambda record: _finds("K12", record),

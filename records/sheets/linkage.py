@@ -7,7 +7,7 @@ from printing.cells import Filler, Values
 from records.sheets.brackets import shows_bracket
 
 CODE = "linkage-record"
-TEMPLATE = "records/_sheet_linkage_record.html"
+TEMPLATE = "records/_sheet_record.html"
 _TERM = {"linked_until": "linked_until", "clause": "continuing_clause"}  # a phrase, and the value that it prints
 
 
@@ -26,24 +26,23 @@ def context(values: Values, layout: Mapping[str, Any], baseline: Values | None =
     # The wording of a sheet that was submitted earlier has no phrase for how long the linkage lasts.
     term = {phrase: name for phrase, name in _TERM.items() if phrase in form.wording["phrases"]}
     term_lines = [phrase for phrase, name in term.items() if values.get(name)]
-    return {
-        "sheet": form.heading(),
-        "end": values.get("end", ""),
-        "activity_number": form.number_row("activity_number"),
-        "department": form.text_row("department"),
-        "activity_name": form.text_row("activity_name"),
-        "purpose": form.text_row("purpose"),
-        "linked_on": form.phrase_row(
+    rows = [
+        form.number_row("activity_number"),
+        form.text_row("department"),
+        form.text_row("activity_name"),
+        form.text_row("purpose"),
+        form.phrase_row(
             "linked_on",
             [*lines("linked_on", "council"), *term_lines],
             ["linked_on", "council_date", "consultation_number", *term.values()],
         ),
-        "changed_on": form.phrase_row(
+        form.phrase_row(
             "changed_on",
             lines("changed_on", "change_council"),
             ["changed_on", "change_council_date", "change_consultation_number"],
         ),
-        "partner": form.text_row("partner"),
-        "items": form.block_row("items", ["provided_items", "received_items"]),
-        "responsible": form.text_row("responsible"),
-    }
+        form.text_row("partner"),
+        form.block_row("items", ["provided_items", "received_items"]),
+        form.text_row("responsible"),
+    ]
+    return {"sheet": form.heading(), "end": values.get("end", ""), "rows": rows}

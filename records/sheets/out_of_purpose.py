@@ -8,7 +8,7 @@ from records.sheets.grounds import GROUND_PLACES, with_boxes
 from records.sheets.values import line_above
 
 CODE = "out-of-purpose-record"
-TEMPLATE = "records/_sheet_out_of_purpose_record.html"
+TEMPLATE = "records/_sheet_record.html"
 
 
 def context(values: Values, layout: Mapping[str, Any], baseline: Values | None = None) -> dict[str, Any]:
@@ -22,30 +22,24 @@ def context(values: Values, layout: Mapping[str, Any], baseline: Values | None =
     from it is marked.
     """
     form = Filler(values, with_boxes(layout, values), baseline)
-    rows = {
-        key: form.text_row(key)
-        for key in (
-            "using_department",
-            "using_activity_name",
-            "purpose",
-            "providing_department",
-            "providing_activity_name",
-            "responsible",
-        )
-    }
-    return rows | {
+    rows = [
+        form.number_row("using_number"),
+        form.text_row("using_department"),
+        form.text_row("using_activity_name"),
+        form.text_row("purpose"),
+        form.number_row("providing_number"),
+        form.text_row("providing_department"),
+        form.text_row("providing_activity_name"),
+        form.phrase_row("period_from", ["period", "continues"], ["period_from", "period_to", "continues_from"]),
+        form.option_row("kinds", ["kinds_other"]),
+        form.optional_row("number_data"),
+        form.option_row("grounds", GROUND_PLACES),
+        form.option_row("forms", ["forms_other"], inline=True),
+        form.text_row("responsible"),
+    ]
+    return {
         "sheet": form.heading(),
         "is_compact": layout["wording"].get("is_compact", False),
         "end": line_above(form),
-        "using_number": form.number_row("using_number"),
-        "providing_number": form.number_row("providing_number"),
-        "period": form.phrase_row(
-            "period_from", ["period", "continues"], ["period_from", "period_to", "continues_from"]
-        ),
-        "kinds": form.option_row("kinds", ["kinds_other"]),
-        "number_data": form.text_row("number_data")
-        if values.get("number_data") or form.changed("number_data")
-        else None,
-        "grounds": form.option_row("grounds", GROUND_PLACES),
-        "forms": form.option_row("forms", ["forms_other"], inline=True),
+        "rows": [row for row in rows if row],
     }

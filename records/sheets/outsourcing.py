@@ -8,11 +8,7 @@ from records.sheets.brackets import shows_bracket
 from records.sheets.values import line_above
 
 CODE = "outsourcing-record"
-TEMPLATE = "records/_sheet_outsourcing_record.html"
-_TEXTS = (
-    "department", "activity_name", "subject", "purpose", "work", "partner", "items", "media", "volume", "subcontracts",
-    "contract", "protection", "responsible",
-)  # fmt: skip
+TEMPLATE = "records/_sheet_record.html"
 
 
 def context(values: Values, layout: Mapping[str, Any], baseline: Values | None = None) -> dict[str, Any]:
@@ -25,12 +21,22 @@ def context(values: Values, layout: Mapping[str, Any], baseline: Values | None =
     form = Filler(values, layout, baseline)
     lines = ["period", "continues", *(["clause"] if values.get("continuing_clause") else [])]
     council = form.phrase_row("council_date", ["council"], ["council_date", "consultation_number"])
-    return {name: form.text_row(name) for name in _TEXTS} | {
-        "sheet": form.heading(),
-        "end": line_above(form),
-        "activity_number": form.number_row("activity_number"),
-        "period": form.phrase_row(
-            "period_from", lines, ["period_from", "period_to", "continues_from", "continuing_clause"]
-        ),
-        "council": council if shows_bracket(values, layout) else None,
-    }
+    rows = [
+        form.number_row("activity_number"),
+        form.text_row("department"),
+        form.text_row("activity_name"),
+        form.text_row("subject"),
+        form.text_row("purpose"),
+        form.text_row("work"),
+        form.text_row("partner"),
+        form.phrase_row("period_from", lines, ["period_from", "period_to", "continues_from", "continuing_clause"]),
+        form.text_row("items"),
+        form.text_row("media"),
+        form.text_row("volume"),
+        form.text_row("subcontracts"),
+        form.text_row("contract"),
+        form.text_row("protection"),
+        council if shows_bracket(values, layout) else None,
+        form.text_row("responsible"),
+    ]
+    return {"sheet": form.heading(), "end": line_above(form), "rows": [row for row in rows if row]}

@@ -8,8 +8,7 @@ from records.sheets.grounds import GROUND_PLACES, with_boxes
 from records.sheets.values import line_above
 
 CODE = "provision-record"
-TEMPLATE = "records/_sheet_provision_record.html"
-_TEXTS = ("department", "activity_name", "partner", "purpose", "items", "demanded_measures", "responsible")
+TEMPLATE = "records/_sheet_record.html"
 
 
 def context(values: Values, layout: Mapping[str, Any], baseline: Values | None = None) -> dict[str, Any]:
@@ -22,20 +21,25 @@ def context(values: Values, layout: Mapping[str, Any], baseline: Values | None =
     """
     form = Filler(values, with_boxes(layout, values), baseline)
     lines = ["period", "continues", *(["clause"] if values.get("continuing_clause") else [])]
-    return {name: form.text_row(name) for name in _TEXTS} | {
+    rows = [
+        form.number_row("activity_number"),
+        form.text_row("department"),
+        form.text_row("activity_name"),
+        form.text_row("partner"),
+        form.text_row("purpose"),
+        form.phrase_row("period_from", lines, ["period_from", "period_to", "continues_from", "continuing_clause"]),
+        form.text_row("items"),
+        form.option_row("kinds", ["kinds_other"]),
+        form.optional_row("number_data"),
+        form.option_row("grounds", GROUND_PLACES),
+        form.optional_row("foreign_country"),
+        form.option_row("forms", ["forms_other"], inline=True),
+        form.text_row("demanded_measures"),
+        form.text_row("responsible"),
+    ]
+    return {
         "sheet": form.heading(),
         "is_compact": layout["wording"].get("is_compact", False),
         "end": line_above(form),
-        "activity_number": form.number_row("activity_number"),
-        "period": form.phrase_row(
-            "period_from", lines, ["period_from", "period_to", "continues_from", "continuing_clause"]
-        ),
-        "kinds": form.option_row("kinds", ["kinds_other"]),
-        **{
-            name: form.text_row(name)
-            for name in ("number_data", "foreign_country")
-            if values.get(name) or form.changed(name)
-        },
-        "grounds": form.option_row("grounds", GROUND_PLACES),
-        "forms": form.option_row("forms", ["forms_other"], inline=True),
+        "rows": [row for row in rows if row],
     }

@@ -4,6 +4,7 @@ from collections.abc import Iterable, Sequence
 
 from history import side_effects
 from records.models import RecordVersion
+from records.sheets.fields import Owner
 from records.sheets.kinds import kind_of, sheet_name
 from records.sheets.kinds.base import is_empty
 
@@ -29,7 +30,7 @@ def shares_counterpart(source: RecordVersion, other: RecordVersion) -> bool:
 def fields_for(source: RecordVersion, other: RecordVersion) -> list[str]:
     """The fields that `source` may write into `other`. A counterpart is filled in, but never replaced."""
     kind = kind_of(source)
-    kept = () if shares_counterpart(source, other) else (*kind.counterpart, *kind.counterpart_details)
+    kept = () if shares_counterpart(source, other) else kind.owned_by(Owner.COUNTERPART, Owner.COMPANY)
     return [name for name in kind.shared_fields if name not in kept]
 
 

@@ -106,7 +106,9 @@ def test_the_script_names_only_what_exists():
         fields = FORMS[code].base_fields
         questions = [one for page in of_kind for one in page.questions]
         assert max(len(page.questions) for page in of_kind) <= 4
-        assert {*KINDS[code].required} <= {name for one in questions for name in (*one.fields, *one.more, *one.into)}
+        assert {*KINDS[code].required} <= {
+            name for one in questions for name in (*one.names(KINDS[code].model()), *one.into)
+        }
         assert all(one.key not in fields if one.choices else {*one.fields} & {*fields} for one in questions)
         assert {name for one in questions for name in one.settles if name.isascii()} <= {*RULES}
 

@@ -10,6 +10,7 @@ from records.interview.steps import steps_of
 from records.proposals.services import drafting, steps
 from records.register.services.amending import revise_record
 from records.register.services.errata import columns_of
+from records.sheets.fields import Owner
 from records.sheets.forms.by_kind import FORMS
 from records.sheets.kinds import KINDS, LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, kind_of
 from tests.organization.factories import person
@@ -131,7 +132,7 @@ def test_a_differing_value_is_overwritten_only_after_a_tick_and_the_sheet_is_nam
 @pytest.mark.parametrize("code", KINDS)
 def test_a_counterpart_is_never_replaced_nor_what_belongs_to_it(code):
     kind = KINDS[code]
-    assert {*kind.counterpart, *kind.counterpart_details} <= {*kind.shared_fields}
+    assert {*kind.counterpart} <= {*kind.owned_by(Owner.COUNTERPART)} <= {*kind.shared_fields}
     first = the_record(draft(kind))
     second = add_sheet(first.proposal, kind, activity_name=OTHER_ACTIVITY)
     values = {kind.counterpart[-1]: "見本の別の相手", "sensitive_data": "yes", "purpose": "共通の目的"}

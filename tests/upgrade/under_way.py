@@ -133,7 +133,9 @@ def interview_halfway():
     typed["linked_on"] = SOON
     for page in pages_of(proposal.records()[0])[1:4]:
         record = proposal.records()[0]
-        values = {name: typed[name] for one in page.questions for name in one.fields if name in typed}
+        values = {
+            name: typed[name] for one in page.questions for name in one.names(proposal.records()[0]) if name in typed
+        }
         answers = {one: [next(iter(one.choices))] for one in page.questions if one.choices}
         answer_questions(
             record, questions=page.questions, values=values, answers=answers, lock=record.lock, actor=clerk

@@ -4,7 +4,7 @@ from django import forms
 
 from records.models import LinkageVersion
 from records.sheets.forms.folding import BUSINESS, Fold
-from records.sheets.forms.parts import PARTNER_BOXES, PARTNER_HELP, OutsourcingField
+from records.sheets.forms.parts import PARTNER_HELP, OutsourcingField
 from records.sheets.forms.records import NUMBER_BOX, NUMBER_NOTE, RecordForm, date_boxes, typed_fields
 from records.sheets.kinds import LINKAGE
 from web.forms import area
@@ -13,17 +13,6 @@ from web.forms import area
 class LinkageForm(RecordForm):
     """電算結合記録票（第5号様式）の入力."""
 
-    boxes = PARTNER_BOXES | {
-        "department_name": "department",
-        "onward_partners": "",
-        "linked_until": "linked_on",
-        "continuing_clause": "linked_on",
-        "linkage_form": "",
-        "over_outsourcing": "",
-        "volume": "",
-        "flow_steps": "",
-        "ground_documents": "",
-    }
     needed = frozenset(LINKAGE.required)
     optional_notes = {
         "activity_number": NUMBER_NOTE,

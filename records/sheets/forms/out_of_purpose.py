@@ -10,7 +10,6 @@ from records.models import OutOfPurposeUseVersion
 from records.sheets.forms.folding import BUSINESS, Fold
 from records.sheets.forms.parts import (
     CRITERIA,
-    GROUND_BOXES,
     GROUND_HELP,
     GROUND_NOTES,
     GROUND_WIDGETS,
@@ -30,14 +29,6 @@ from web.forms import area
 class OutOfPurposeForm(PeriodForm, GroundsForm, RecordForm):
     """目的外利用記録票（第3号様式）の入力."""
 
-    boxes = GROUND_BOXES | {
-        "activity_number": "using_number",
-        "department_name": "using_department",
-        "activity_name": "using_activity_name",
-        "providing_department": "",  # asked for, not printed: the sheet prints the name beside it
-        "providing_department_name": "providing_department",
-        "ground_documents": "",
-    }
     needed = frozenset(OUT_OF_PURPOSE.required) - {"providing_department_name"}
     optional_notes = (
         PERIOD_NOTES

@@ -10,7 +10,7 @@ from records.interview.script import questions
 from records.models import OutsourcingVersion
 from records.models.outsourcings import Arrangement
 from records.sheets.forms.folding import BUSINESS, Fold
-from records.sheets.forms.parts import OPEN_ENDED, PARTNER_BOXES, PARTNER_HELP, PERIOD_HELP, PERIOD_NOTES, PeriodForm
+from records.sheets.forms.parts import OPEN_ENDED, PARTNER_HELP, PERIOD_HELP, PERIOD_NOTES, PeriodForm
 from records.sheets.forms.records import NUMBER_BOX, NUMBER_NOTE, RecordForm, date_boxes, typed_fields
 from records.sheets.kinds import OUTSOURCING
 from web.forms import area
@@ -25,11 +25,6 @@ _CONTRACT = (
 class OutsourcingForm(PeriodForm, RecordForm):
     """外部委託記録票の入力."""
 
-    boxes = (
-        PARTNER_BOXES
-        | dict.fromkeys((*_CONTRACT, "arrangement"), "contract")
-        | {"department_name": "department", "flow_steps": "", "ground_documents": ""}
-    )
     needed = frozenset(OUTSOURCING.required)
     optional_notes = PERIOD_NOTES | {"activity_number": NUMBER_NOTE}
     with_examples = ("purpose", "work", "protection")

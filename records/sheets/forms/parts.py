@@ -35,7 +35,6 @@ PARTNER_HELP = {
 }
 OPEN_ENDED = Fold("期間を定めない場合・次年度以降も続く場合", ("continues_from", "continuing_clause"))
 CRITERIA = Fold("事前一括承認基準（旧条例）による場合", ("criterion", "applied_on"))
-PARTNER_BOXES = {"partner_name": "partner", "partner_address": "partner", "onward_partners": "partner"}
 
 
 class GroupedBoxes(forms.CheckboxSelectMultiple):
@@ -164,11 +163,11 @@ class GroundsForm(forms.ModelForm):
     def values(self) -> dict[str, Any]:
         """The service's `values`: the figures of the 類型 chosen, as the sheet prints them."""
         values = {name: self.cleaned_data[name] for name in self._meta.fields if name != "criterion"}
-        return values | _figures(self.cleaned_data["criterion"])
+        return values | criterion_figures(self.cleaned_data["criterion"])
 
     def complete(self, draft: Any) -> None:
         """The figures of the 類型 chosen, for the preview."""
-        for name, figure in _figures(self.cleaned_data.get("criterion")).items():
+        for name, figure in criterion_figures(self.cleaned_data.get("criterion")).items():
             setattr(draft, name, figure)
 
 
@@ -176,7 +175,8 @@ def _choices(grounds: Iterable[Any]) -> list[tuple[str, str]]:
     return [(ground.value, str(ground.label)) for ground in grounds]
 
 
-def _figures(criterion: Criterion | None) -> dict[str, int | None]:
+def criterion_figures(criterion: Criterion | None) -> dict[str, int | None]:
+    """Return the two fields in which a sheet stores the chosen 類型."""
     if criterion is None:
         return {"criterion_article": None, "criterion_type": None}
     return {"criterion_article": criterion.article, "criterion_type": criterion.number}
@@ -194,7 +194,6 @@ GROUND_HELP = {
     "ground_reason": "相当の理由または特別の理由があると判断した根拠を入力します。",
 }
 GROUND_WIDGETS = {"ground_reason": area(3)}
-GROUND_BOXES = {"use_forms": "forms", "use_forms_other": "forms_other", "applied_on": "", "criterion": "criterion_type"}
 
 
 def with_criterion(names: Iterable[str]) -> list[str]:

@@ -9,12 +9,10 @@ from records.models.grounds import ForeignBasis
 from records.sheets.forms.folding import BUSINESS, Fold
 from records.sheets.forms.parts import (
     CRITERIA,
-    GROUND_BOXES,
     GROUND_HELP,
     GROUND_NOTES,
     GROUND_WIDGETS,
     OPEN_ENDED,
-    PARTNER_BOXES,
     PARTNER_HELP,
     PERIOD_HELP,
     PERIOD_NOTES,
@@ -30,12 +28,6 @@ from web.forms import area
 class ProvisionForm(PeriodForm, GroundsForm, RecordForm):
     """外部提供記録票の入力."""
 
-    boxes = (
-        GROUND_BOXES
-        | PARTNER_BOXES
-        | {"foreign_basis": "foreign_country", "foreign_information": "foreign_country"}
-        | {"department_name": "department", "volume": "", "flow_steps": "", "ground_documents": ""}
-    )
     needed = frozenset(PROVISION.required)
     optional_notes = (
         PERIOD_NOTES

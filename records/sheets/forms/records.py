@@ -13,7 +13,6 @@ from records.interview.stored import Stored
 from records.models import RecordVersion
 from records.proposals.wording import reworded
 from records.sheets import sharing
-from records.sheets.data_categories import unprinted
 from records.sheets.forms.data_categories import ask_for_categories
 from records.sheets.forms.folding import Fold
 from records.sheets.kinds import RecordKind, kind_of
@@ -52,8 +51,6 @@ class RecordForm(WardModelForm):
 
     lock = forms.IntegerField(label="保存回数", widget=forms.HiddenInput)
 
-    # The box of the sheet that prints a field, where the two have different names; empty when none prints it.
-    boxes: dict[str, str] = {}
     # The field that asks for what stands under another name in the row.
     asked_as: dict[str, str] = {}
     # What the editor folds away.
@@ -69,12 +66,14 @@ class RecordForm(WardModelForm):
         for field in self.fields.values():
             field.help_text = reworded(str(field.help_text))
         ask_for_categories(self)
-        self.boxes = self.boxes | dict.fromkeys(unprinted(self.instance), "")
+        self.boxes = {declared.name: declared.place or declared.cell for declared in kind_of(self.instance).fields}
         if asks_reason:
             self.fields["reason"] = forms.CharField(label="正誤の理由", widget=area(3), validators=[reason_text])
             self.fields["evidence"] = evidence_field()
         for name, box in self.boxes.items():
-            self.fields[name].widget.attrs["data-box"] = box
+            asked = self.field_of(name)
+            if asked != box and asked in self.fields:
+                self.fields[asked].widget.attrs["data-box"] = box
         if siblings:
             self._offer_same_for_all(siblings)
 

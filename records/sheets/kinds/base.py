@@ -3,6 +3,7 @@
 from collections.abc import Callable, Iterator, Mapping
 from dataclasses import dataclass, field
 from datetime import date, timedelta
+from functools import cached_property
 
 from django.db import models
 from django.db.models import Q
@@ -14,6 +15,7 @@ from records.contracts.partner_names import partner_key
 from records.models import ActGround, Ground, Partner, RecordVersion
 from records.models.grounds import NEED_LAW, NEED_REASON
 from records.models.parts import WithGrounds, WithPeriod
+from records.sheets.fields import Owner, SheetField
 from registry.models import Activity
 
 # First day in force and first day no longer in force; None: not written yet, and no end.
@@ -38,13 +40,9 @@ class RecordKind:
     identity_model: type[models.Model]
     list_page: str
     # What the department writes, in the order of the paper.
-    editable: tuple[str, ...]
-    # What differs between the sheets that one file carries for several businesses; the rest is shared.
-    own_fields: frozenset[str]
+    fields: tuple[SheetField, ...] = field(compare=False)
     # What tells two sheets of one business apart: the partner, or the business whose data is used.
     counterpart: tuple[str, ...]
-    # What holds for that counterpart alone, and so is never written into the sheet of another (records.sheets.sharing).
-    counterpart_details: tuple[str, ...]
     required: tuple[str, ...]
     derive: Callable[[RecordVersion], None]
     # From the dates on the paper.
@@ -74,6 +72,20 @@ class RecordKind:
     # What this kind's editor calls a field, where that is not its column's name.
     labels: Mapping[str, str] = field(default_factory=dict, compare=False)
 
+    @cached_property
+    def editable(self) -> tuple[str, ...]:
+        """The names of its fields."""
+        return tuple(declared.name for declared in self.fields)
+
+    def owned_by(self, *owners: Owner) -> tuple[str, ...]:
+        """Return the names of the fields that hold for one of `owners`."""
+        return tuple(declared.name for declared in self.fields if declared.owner in owners)
+
+    @cached_property
+    def own_fields(self) -> frozenset[str]:
+        """What differs between the sheets that one proposal has for several activities."""
+        return frozenset(self.owned_by(Owner.ACTIVITY))
+
     def label_of(self, name: str) -> str:
         """The label of a field, in the editor and wherever it is named."""
         return self.labels.get(name) or str(self.model._meta.get_field(name).verbose_name)
@@ -98,10 +110,6 @@ class RecordKind:
     def has_grounds(self) -> bool:
         """Whether its sheet asks for 根拠."""
         return bool(self.act_grounds)
-
-
-OWN = frozenset({"activity", "activity_number", "activity_name"})
-PARTNER_DETAILS = ("partner_address", "onward_partners", "flow_steps", "volume", "sensitive_data", "number_data")
 
 
 # What names the business and the department; the register knows it anyway.

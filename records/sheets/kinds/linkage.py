@@ -4,10 +4,10 @@ from collections.abc import Iterator
 from datetime import timedelta
 
 from records.models import Linkage, LinkageVersion
+from records.sheets import fields
+from records.sheets.fields import Owner, SheetField
 from records.sheets.kinds.base import (
     NAMES,
-    OWN,
-    PARTNER_DETAILS,
     Period,
     RecordKind,
     own_activity,
@@ -40,6 +40,28 @@ def _contradictions(record: LinkageVersion) -> Iterator[str]:
         yield f"経由する外部委託「{over}」は、結合の開始日に効力がありません。"
 
 
+_FIELDS = (
+    *fields.BUSINESS,
+    SheetField("purpose", Owner.PLAN, cell="purpose", question="purpose"),
+    SheetField("linked_on", Owner.PLAN, cell="linked_on", question="period", column="start"),
+    SheetField("linked_until", Owner.PLAN, cell="linked_on", question="period", is_folded=True, column="end"),
+    SheetField("continuing_clause", Owner.PLAN, cell="linked_on", question="period", is_folded=True),
+    SheetField("changed_on", Owner.PLAN, cell="changed_on", question="changed_on"),
+    SheetField("partner_name", Owner.COUNTERPART, cell="partner", question="partner"),
+    SheetField("partner_address", Owner.COMPANY, cell="partner", question="partner"),
+    SheetField("onward_partners", Owner.COMPANY, cell="", question="partner", is_folded=True),
+    SheetField("over_outsourcing", Owner.COUNTERPART, cell="", question="partner", is_folded=True, column=None),
+    SheetField("linkage_form", Owner.PLAN, cell="", question="linkage_text"),
+    SheetField("provided_items", Owner.COUNTERPART, cell="items", question="items", place="provided_items"),
+    SheetField("received_items", Owner.COUNTERPART, cell="items", question="received", place="received_items"),
+    SheetField("sensitive_data", Owner.COUNTERPART, cell="", question="categories"),
+    SheetField("number_data", Owner.COUNTERPART, cell="", question="categories"),
+    SheetField("volume", Owner.COUNTERPART, cell="", question="volume"),
+    fields.FLOW_STEPS,
+    fields.GROUND_DOCUMENTS,
+    fields.RESPONSIBLE,
+)
+
 LINKAGE = RecordKind(
     code="linkage",
     label="電算結合記録票",
@@ -49,38 +71,13 @@ LINKAGE = RecordKind(
     identity="linkage",
     identity_model=Linkage,
     list_page="linkage_list",
-    editable=(
-        "activity",
-        "activity_number",
-        "department_name",
-        "activity_name",
-        "purpose",
-        "linked_on",
-        "linked_until",
-        "continuing_clause",
-        "changed_on",
-        "partner_name",
-        "partner_address",
-        "onward_partners",
-        "over_outsourcing",
-        "linkage_form",
-        "provided_items",
-        "received_items",
-        "sensitive_data",
-        "number_data",
-        "volume",
-        "flow_steps",
-        "ground_documents",
-        "responsible",
-    ),
+    fields=_FIELDS,
     slips=NAMES | {"partner_address"},
     labels={
         "purpose": "電算結合の目的",
         **LinkageVersion.TRAIL_LABELS,
     },
-    own_fields=OWN,
     counterpart=("partner_name",),
-    counterpart_details=(*PARTNER_DETAILS, "over_outsourcing", "provided_items", "received_items"),
     required=(
         "department_name",
         "activity_name",

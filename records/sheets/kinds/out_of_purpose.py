@@ -9,9 +9,10 @@ from django.utils import timezone
 from common.text import name_key
 from records.models import ActGround, CriterionScope, OutOfPurposeUse, OutOfPurposeUseVersion
 from records.models.grounds import MEDICAL_USE, AssemblyGround, NumberGround
+from records.sheets import fields
+from records.sheets.fields import Owner, SheetField
 from records.sheets.kinds.base import (
     NAMES,
-    OWN,
     RecordKind,
     applied_outside,
     find_activity,
@@ -102,6 +103,43 @@ def _same_pair(use: OutOfPurposeUseVersion) -> Q | None:
     return Q(activity=use.activity_id, providing_activity=use.providing_activity_id)
 
 
+_FIELDS = (
+    fields.ACTIVITY_LINK,
+    SheetField("activity_number", Owner.ACTIVITY, cell="using_number", question="business"),
+    SheetField(
+        "department_name", Owner.PLAN, cell="using_department", question="business", is_folded=True, column="department"
+    ),
+    SheetField("activity_name", Owner.ACTIVITY, cell="using_activity_name", question="business", column="business"),
+    SheetField("purpose", Owner.PLAN, cell="purpose", question="use_purpose"),
+    SheetField("providing_activity", Owner.COUNTERPART, cell="", question="", column="providing_business"),
+    SheetField("providing_number", Owner.COUNTERPART, cell="providing_number", question="provider", is_folded=True),
+    SheetField("providing_department", Owner.COUNTERPART, cell="providing_department", question="provider"),
+    SheetField(
+        "providing_department_name",
+        Owner.COUNTERPART,
+        cell="providing_department",
+        question="provider",
+        is_folded=True,
+        column="providing_department",
+    ),
+    SheetField(
+        "providing_activity_name",
+        Owner.COUNTERPART,
+        cell="providing_activity_name",
+        question="provider",
+        column="providing_business",
+    ),
+    *fields.period_fields("use_period"),
+    *fields.kind_fields("use_kinds"),
+    SheetField("sensitive_data", Owner.COUNTERPART, cell="", question="use_categories"),
+    SheetField("number_data", Owner.COUNTERPART, cell="number_data", question="use_categories"),
+    *fields.ground_fields("use_grounds"),
+    *fields.use_form_fields("use_forms"),
+    fields.APPLIED_ON,
+    fields.GROUND_DOCUMENTS,
+    fields.RESPONSIBLE,
+)
+
 OUT_OF_PURPOSE = RecordKind(
     code="out-of-purpose",
     label="目的外利用記録票",
@@ -111,35 +149,7 @@ OUT_OF_PURPOSE = RecordKind(
     identity="use",
     identity_model=OutOfPurposeUse,
     list_page="out_of_purpose_list",
-    editable=(
-        "activity",
-        "activity_number",
-        "department_name",
-        "activity_name",
-        "purpose",
-        "providing_activity",
-        "providing_number",
-        "providing_department",
-        "providing_department_name",
-        "providing_activity_name",
-        "period_from",
-        "period_to",
-        "continues_from",
-        "kinds",
-        "kinds_other",
-        "sensitive_data",
-        "number_data",
-        "grounds",
-        "ground_law",
-        "ground_reason",
-        "criterion_article",
-        "criterion_type",
-        "use_forms",
-        "use_forms_other",
-        "applied_on",
-        "ground_documents",
-        "responsible",
-    ),
+    fields=_FIELDS,
     slips=NAMES | {"providing_number", "providing_department_name", "providing_activity_name"},
     labels={
         "activity_number": "目的外利用する業務登録番号",
@@ -150,11 +160,7 @@ OUT_OF_PURPOSE = RecordKind(
         "grounds": "目的外利用の根拠",
         "use_forms": "目的外利用の形態",
     },
-    own_fields=OWN,
     counterpart=("providing_department", "providing_number", "providing_activity_name"),
-    counterpart_details=(
-        "providing_activity", "providing_department_name", "kinds", "kinds_other", "sensitive_data", "number_data",
-    ),
     required=(
         "department_name",
         "activity_name",

@@ -5,10 +5,10 @@ from collections.abc import Iterator
 from django.db.models import Q
 
 from records.models import Outsourcing, OutsourcingVersion
+from records.sheets import fields
+from records.sheets.fields import Owner, SheetField
 from records.sheets.kinds.base import (
     NAMES,
-    OWN,
-    PARTNER_DETAILS,
     Period,
     RecordKind,
     missing_period,
@@ -49,6 +49,36 @@ def _same_pair(record: OutsourcingVersion) -> Q | None:
     return None if pair is None else pair & Q(subject=record.subject.strip())
 
 
+_FIELDS = (
+    *fields.BUSINESS,
+    SheetField("subject", Owner.PLAN, cell="subject", question="subject"),
+    SheetField("arrangement", Owner.PLAN, cell="contract", question="subject"),
+    SheetField("purpose", Owner.PLAN, cell="purpose", question="purpose"),
+    SheetField("work", Owner.PLAN, cell="work", question="work"),
+    SheetField("partner_name", Owner.COUNTERPART, cell="partner", question="partner"),
+    SheetField("partner_address", Owner.COMPANY, cell="partner", question="partner"),
+    SheetField("onward_partners", Owner.COMPANY, cell="partner", question="partner", is_folded=True),
+    *fields.period_fields("period"),
+    SheetField("continuing_clause", Owner.PLAN, cell="period_from", question="period", is_folded=True),
+    SheetField("items", Owner.COUNTERPART, cell="items", question="items"),
+    SheetField("sensitive_data", Owner.COUNTERPART, cell="", question="categories"),
+    SheetField("number_data", Owner.COUNTERPART, cell="", question="categories"),
+    SheetField("media", Owner.PLAN, cell="media", question="media_text"),
+    SheetField("volume", Owner.COUNTERPART, cell="volume", question="volume"),
+    fields.FLOW_STEPS,
+    SheetField("subcontracts", Owner.COMPANY, cell="subcontracts", question="subcontracting", is_folded=True),
+    SheetField("contract_number", Owner.COMPANY, cell="contract", question="contract", is_folded=True),
+    SheetField("contract_from", Owner.COMPANY, cell="contract", question="contract"),
+    SheetField("contract_to", Owner.COMPANY, cell="contract", question="contract"),
+    SheetField("contract_renewal", Owner.COUNTERPART, cell="contract", question="contract"),
+    SheetField("contract_method", Owner.COUNTERPART, cell="contract", question="contract", is_folded=True),
+    SheetField("clauses_signed_on", Owner.COMPANY, cell="contract", question="contract", is_folded=True),
+    SheetField("return_certificate_on", Owner.COMPANY, cell="contract", question="contract", is_folded=True),
+    SheetField("protection", Owner.PLAN, cell="protection", question="protection_text"),
+    fields.GROUND_DOCUMENTS,
+    fields.RESPONSIBLE,
+)
+
 OUTSOURCING = RecordKind(
     code="outsourcing",
     label="外部委託記録票",
@@ -58,40 +88,7 @@ OUTSOURCING = RecordKind(
     identity="outsourcing",
     identity_model=Outsourcing,
     list_page="outsourcing_list",
-    editable=(
-        "activity",
-        "activity_number",
-        "department_name",
-        "activity_name",
-        "subject",
-        "arrangement",
-        "purpose",
-        "work",
-        "partner_name",
-        "partner_address",
-        "onward_partners",
-        "period_from",
-        "period_to",
-        "continues_from",
-        "continuing_clause",
-        "items",
-        "sensitive_data",
-        "number_data",
-        "media",
-        "volume",
-        "flow_steps",
-        "subcontracts",
-        "contract_number",
-        "contract_from",
-        "contract_to",
-        "contract_renewal",
-        "contract_method",
-        "clauses_signed_on",
-        "return_certificate_on",
-        "protection",
-        "ground_documents",
-        "responsible",
-    ),
+    fields=_FIELDS,
     slips=NAMES | {"partner_address", "contract_number", "clauses_signed_on", "return_certificate_on"},
     not_copied=("return_certificate_on",),  # each contractor owes its own
     labels={
@@ -100,12 +97,7 @@ OUTSOURCING = RecordKind(
         "partner_address": "委託先の住所",
         **OutsourcingVersion.TRAIL_LABELS,
     },
-    own_fields=OWN,
     counterpart=("partner_name",),
-    counterpart_details=(
-        *PARTNER_DETAILS, "items", "subcontracts", "contract_number", "contract_from", "contract_to",
-        "contract_renewal", "contract_method", "clauses_signed_on", "return_certificate_on",
-    ),
     required=(
         "department_name",
         "activity_name",

@@ -5,10 +5,10 @@ from itertools import chain
 
 from records.models import ActGround, CriterionScope, Provision, ProvisionVersion
 from records.models.grounds import MEDICAL_PROVISION, AssemblyGround, NumberGround
+from records.sheets import fields
+from records.sheets.fields import Owner, SheetField
 from records.sheets.kinds.base import (
     NAMES,
-    OWN,
-    PARTNER_DETAILS,
     Period,
     RecordKind,
     applied_outside,
@@ -45,6 +45,31 @@ def _contradictions(record: ProvisionVersion) -> Iterator[str]:
         yield "外部提供の相手方は、未定のままにはできません。"
 
 
+_FIELDS = (
+    *fields.BUSINESS,
+    SheetField("partner_name", Owner.COUNTERPART, cell="partner", question="recipient"),
+    SheetField("partner_address", Owner.COMPANY, cell="partner", question="recipient"),
+    SheetField("onward_partners", Owner.COMPANY, cell="partner", question="onward"),
+    SheetField("purpose", Owner.PLAN, cell="purpose", question="provision_purpose"),
+    *fields.period_fields("provision_period"),
+    SheetField("continuing_clause", Owner.PLAN, cell="period_from", question="provision_period", is_folded=True),
+    SheetField("items", Owner.COUNTERPART, cell="items", question="provided"),
+    *fields.kind_fields("provided_kinds"),
+    SheetField("volume", Owner.COUNTERPART, cell="", question="provided_volume"),
+    SheetField("sensitive_data", Owner.COUNTERPART, cell="", question="provided_categories"),
+    SheetField("number_data", Owner.COUNTERPART, cell="number_data", question="provided_categories"),
+    *fields.ground_fields("provision_grounds"),
+    SheetField("foreign_country", Owner.COUNTERPART, cell="foreign_country", question="recipient", is_folded=True),
+    SheetField("foreign_basis", Owner.COUNTERPART, cell="foreign_country", question="recipient", is_folded=True),
+    SheetField("foreign_information", Owner.COUNTERPART, cell="foreign_country", question="recipient", is_folded=True),
+    *fields.use_form_fields("provision_forms"),
+    fields.APPLIED_ON,
+    fields.FLOW_STEPS,
+    SheetField("demanded_measures", Owner.PLAN, cell="demanded_measures", question="measures_text"),
+    fields.GROUND_DOCUMENTS,
+    fields.RESPONSIBLE,
+)
+
 PROVISION = RecordKind(
     code="provision",
     label="外部提供記録票",
@@ -54,41 +79,7 @@ PROVISION = RecordKind(
     identity="provision",
     identity_model=Provision,
     list_page="provision_list",
-    editable=(
-        "activity",
-        "activity_number",
-        "department_name",
-        "activity_name",
-        "partner_name",
-        "partner_address",
-        "onward_partners",
-        "purpose",
-        "period_from",
-        "period_to",
-        "continues_from",
-        "continuing_clause",
-        "items",
-        "kinds",
-        "kinds_other",
-        "volume",
-        "sensitive_data",
-        "number_data",
-        "grounds",
-        "ground_law",
-        "ground_reason",
-        "criterion_article",
-        "criterion_type",
-        "foreign_country",
-        "foreign_basis",
-        "foreign_information",
-        "use_forms",
-        "use_forms_other",
-        "applied_on",
-        "flow_steps",
-        "demanded_measures",
-        "ground_documents",
-        "responsible",
-    ),
+    fields=_FIELDS,
     slips=NAMES | {"partner_address"},
     labels={
         "purpose": "外部提供の目的",
@@ -99,11 +90,7 @@ PROVISION = RecordKind(
         "grounds": "外部提供の根拠",
         "use_forms": "外部提供の形態",
     },
-    own_fields=OWN,
     counterpart=("partner_name",),
-    counterpart_details=(
-        *PARTNER_DETAILS, "items", "kinds", "kinds_other", "foreign_country", "foreign_basis", "foreign_information",
-    ),
     required=(
         "department_name",
         "activity_name",

@@ -1,0 +1,1 @@
+import common.old_paths  # noqa: F401

@@ -19,6 +19,7 @@ from django.urls import reverse
 from django.utils import timezone
 
 from common import failures, municipality, write_lock
+from common.shutdown import Stopped, stoppable
 from history.errors import DomainError
 from history.writing import request_id
 from notices.errors import Cancelled, NotCancellable, NotRepeatable
@@ -26,7 +27,6 @@ from notices.life import signs
 from notices.models import Job, JobState
 from notices.progress import Progress, alive, standing
 from notices.services import tell
-from notices.shutdown import Stopped, stoppable
 from notices.tasks import run_job
 from notices.workers import queues
 from organization import rules
@@ -56,7 +56,7 @@ class Kind:
     repeatable   doing it again after it stopped halfway is the same as doing it once
     cancellable  the work asks `go_on`, so that its owner can call it off while it runs
     resumable    it commits item by item, and goes on where it stopped when it is repeated
-    interactive  somebody waits for it at the screen, so it does not queue behind long work
+    interactive  somebody waits for it at the screen, so it does not queue behind long work; or a test of each job
     """
 
     name: str
@@ -64,7 +64,7 @@ class Kind:
     repeatable: bool
     cancellable: bool
     resumable: bool
-    interactive: bool
+    interactive: bool | Callable[[Job], bool]
 
 
 _KINDS: dict[str, Kind] = {}
@@ -78,7 +78,7 @@ def register(
     repeatable: bool = False,
     cancellable: bool = False,
     resumable: bool = False,
-    interactive: bool = False,
+    interactive: bool | Callable[[Job], bool] = False,
 ) -> None:
     """Make a kind of work known, with what may be done to it (see Kind)."""
     _KINDS[kind] = Kind(name, work, repeatable or resumable, cancellable, resumable, interactive)
@@ -86,7 +86,10 @@ def register(
 
 def is_interactive(job: Job) -> bool:
     """Say whether somebody waits for the job at the screen."""
-    return job.kind in _KINDS and _KINDS[job.kind].interactive
+    interactive = job.kind in _KINDS and _KINDS[job.kind].interactive
+    if callable(interactive):
+        return interactive(job)
+    return interactive
 
 
 def name_of(job: Job) -> str:
@@ -150,6 +153,15 @@ def go_on(job: Job) -> None:
     """Raise Cancelled where the owner has called the job off; asked by the work between two steps."""
     if not Job.objects.filter(pk=job.pk, state=JobState.RUNNING).exists():
         raise Cancelled
+
+
+@transaction.atomic
+def requeue(job: Job, *, message: str) -> None:
+    """Put a running job into the queue that its changed arguments call for. Its work must return at once."""
+    if not _is_held(job):
+        raise Cancelled
+    job.tries -= 1
+    _wait(job, message=message)
 
 
 @contextmanager

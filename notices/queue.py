@@ -17,11 +17,11 @@ from django_tasks import TaskResultStatus
 from django_tasks.signals import task_finished
 from django_tasks_db.models import DBTaskResult, get_date_max
 
+from common.shutdown import Stopped
 from notices import jobs
 from notices.delivery import ServerFault, ServerUnavailable, Undelivered
 from notices.life import signs
 from notices.models import Job, JobState
-from notices.shutdown import Stopped
 from notices.tasks import run_chore, run_job, run_nightly, send_digest, send_notice, send_text
 from organization.models import User
 
@@ -36,6 +36,7 @@ LATE = timedelta(minutes=30)  # what is due waits no longer for a worker that wo
 UNATTENDED = timedelta(minutes=2)  # a worker is started again sooner
 _NOT_DONE = [TaskResultStatus.READY, TaskResultStatus.RUNNING, TaskResultStatus.FAILED]
 _MAILS = [task.module_path for task in (send_notice, send_digest, send_text)]
+_EXAMINATIONS = "files.gate."  # how the paths of these tasks begin
 _UNDELIVERED, _SERVER_FAULT, _UNAVAILABLE = (
     f"{one.__module__}.{one.__name__}" for one in (Undelivered, ServerFault, ServerUnavailable)
 )
@@ -122,11 +123,16 @@ def recover(now: datetime) -> None:
 
 @transaction.atomic
 def recover_chores() -> None:
-    """For a worker that is about to start: where no other lives, the chores in hand are known to be lost."""
-    entries = DBTaskResult.objects.running().filter(task_path__in=[run_chore.module_path, run_nightly.module_path])
+    """For a worker that is about to start: where no other lives, the chores and examinations in hand are lost."""
+    is_chore = Q(task_path__in=[run_chore.module_path, run_nightly.module_path])
+    entries = DBTaskResult.objects.running().filter(is_chore | Q(task_path__startswith=_EXAMINATIONS))
     for entry in entries.annotate(has_worker=signs().any_worker()):
-        if not entry.has_worker:
-            entry.set_failed(WorkerLost())
+        if entry.has_worker:
+            continue
+        entry.set_failed(WorkerLost())
+        if entry.task_path.startswith(_EXAMINATIONS) and _pause(entry):
+            put_back(entry, timezone.now())  # prints and publications wait for it
+        else:
             try_later(entry)
 
 

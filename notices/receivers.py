@@ -3,9 +3,9 @@
 from django.dispatch import receiver
 from django.utils import timezone
 
+from common.shutdown import stoppable
 from notices import chores, hourly, housekeeping, jobs, nightly
 from notices.models import Job
-from notices.shutdown import stoppable
 from notices.signals import chore_due, hour_due, job_due, night_due
 
 

@@ -13,6 +13,7 @@ class Concealment(StrEnum):
     IN_PAGE = "in_page"  # any other unseen part of a page's or a sheet's own content
     UNDRAWN = "undrawn"  # a hidden layer, or an object that no page draws
     BESIDE_PAGES = "beside_pages"  # such as a comment or an attached file, which no packet has ever held
+    UNJUDGED = "unjudged"  # a part of a workbook that is not known to be plain, which a person may let pass
     UNEXAMINED = "unexamined"  # it may have covered text, so nobody may let it pass either
 
 

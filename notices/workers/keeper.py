@@ -90,7 +90,7 @@ def _run(work: Callable[[], object]) -> None:
 def _end(worker: int) -> None:
     """Let the worker finish what it is doing, but not for ever; what is cut off shows as 中断.
 
-    A job that can be done again stops by itself before that (notices.shutdown).
+    A job that can be done again stops by itself before that (common.shutdown).
     """
     os.kill(worker, signal.SIGTERM)
     until = time.monotonic() + PATIENCE

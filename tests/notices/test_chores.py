@@ -15,11 +15,11 @@ from django.utils import timezone
 from django_tasks_db.models import DBTaskResult
 
 from audits.models import TrailCheck
-from common import failures
+from common import failures, shutdown
 from files import private, storage
 from files.errors import StoreAway
 from history.writing import SYSTEM
-from notices import chores, housekeeping, nightly, queue, services, shutdown
+from notices import chores, housekeeping, nightly, queue, services
 from notices.tasks import run_nightly
 from organization.models import MailTiming, Role
 from tests import buckets

@@ -17,9 +17,9 @@ from django_tasks_db.management.commands import db_worker
 from django_tasks_db.models import DBTaskResult
 from django_tasks_db.utils import is_locked_database_exception
 
-from common import newer
+from common import newer, shutdown
 from history import keys
-from notices import hourly, housekeeping, jobs, nightly, queue, shutdown
+from notices import hourly, housekeeping, jobs, nightly, queue
 from notices.life import signs
 from notices.workers import queues
 from notices.workers.keeper import Keeper

@@ -64,6 +64,7 @@ class Block:
     """A question as it is drawn. `heading` is empty where its first field bears the question.
 
     `said`: its present answer, under which the whole question is folded away.
+    `cause`: what called for the question. `shared`: which other sheets its answer fills, unless it `is_alone`.
     """
 
     question: Question
@@ -72,6 +73,9 @@ class Block:
     more: list[BoundField]
     other: BoundField | None = None
     said: str = ""
+    cause: str = ""
+    shared: str = ""
+    is_alone: bool = False
 
     @property
     def has_more(self) -> bool:
@@ -139,7 +143,7 @@ class Station(Protocol):
     @property
     def url(self) -> str: ...
     @property
-    def place(self) -> tuple[int, int]: ...
+    def place(self) -> tuple[int, ...]: ...
     @property
     def is_awaited(self) -> bool: ...
 

@@ -1,7 +1,7 @@
 """The period of each company on a contract, derived from the contract's versions.
 
 Another name starts a new period, unless it is known to mean the same company: by its spelling, by the register of
-partners, by a 正誤, or by the department's answer. A 未定 company is the one that is named next.
+partners, or by the answer of whoever changed it. A 未定 company is the one that is named next.
 """
 
 from collections import defaultdict
@@ -23,10 +23,11 @@ from records.sheets.kinds import OUTSOURCING
 
 QUESTION = "company"  # in fixtures/interview.toml
 SAME = "same"
+ANOTHER = "another"
 _SIMILARITY = 0.8
 # The home keeps its tasks until a column that they read changes, so the periods read few.
 _COLUMNS = (
-    "outsourcing", "replaces", "valid_from", "valid_to", "is_superseded", "answers", "activity_name",
+    "outsourcing", "replaces", "valid_from", "valid_to", "is_superseded", "answers", "corrected_names", "activity_name",
     "period_from", "period_to", "continues_from", "continuing_clause",
     "partner", "partner_name", "partner_address", "subcontracts", "contract_number", "clauses_signed_on",
 )  # fmt: skip
@@ -83,8 +84,14 @@ class Companies:
             or later_keys & set(map(bare_name, earlier_keys))
         )
 
+    def former_names(self, version: OutsourcingVersion) -> dict[str, bool]:
+        """Return the names that a version has had, each with whether it meant the present company."""
+        # Up to release 0.7.0 a correction stored no answer.
+        unanswered = {name: _is_respelling(name, version.partner_name) for name in self._written_names[version.pk]}
+        return {**unanswered, **version.corrected_names}
+
     def _keys(self, version: OutsourcingVersion, day: date) -> set[str]:
-        names = [name for name in self._written_names[version.pk] if is_respelling(name, version.partner_name)]
+        names = [name for name, is_same in self.former_names(version).items() if is_same]
         keys = {self._key(name, day) for name in (version.partner_name, *names)}
         replaced = self._versions.get(version.replaces_id or 0)
         if replaced and (is_said_to_be_same(version) or self._key(replaced.partner_name, day) in keys):
@@ -119,23 +126,28 @@ def is_said_to_be_same(version: OutsourcingVersion) -> bool:
     return bool(version.answers.get(QUESTION) == [SAME]) and not version.partner_is_open
 
 
-def is_respelling(name: str, corrected: str) -> bool:
-    """Tell a correction that mends a slip from one that names somebody else."""
+def _is_respelling(name: str, corrected: str) -> bool:
     return SequenceMatcher(None, bare_name(name), bare_name(corrected)).ratio() >= _SIMILARITY
 
 
-def respelling_note(stored: RecordVersion, corrected: RecordVersion) -> str:
-    """Say so where only the likeness of two names makes a correction keep the company."""
+def is_known_name(version: OutsourcingVersion, name: str) -> bool:
+    """Return whether `name` is known to mean the company of `version`."""
+    return is_same_company(version, OutsourcingVersion(pk=0, partner_name=name, valid_from=timezone.localdate()))
+
+
+def note_corrected_name(corrected: RecordVersion, stored: RecordVersion, same_company: bool | None) -> None:
+    """Set on `corrected` whether its earlier names meant the same company. Unanswered, only a known name does."""
     if not (isinstance(stored, OutsourcingVersion) and isinstance(corrected, OutsourcingVersion)):
-        return ""
-    old_name = stored.partner_name
-    new_name = corrected.partner_name
-    if partner_key(old_name) == partner_key(new_name) or not is_respelling(old_name, new_name):
-        return ""
-    return (
-        f"「{new_name}」は、「{old_name}」の表記の訂正として扱い、再委託、監督、事故の記録を引き継ぎます。"
-        "別の委託先に替わる場合は、名称を元に戻し、変更の案件を作成してください。"
-    )
+        return
+    if stored.partner_name == corrected.partner_name or stored.partner_is_open:
+        return
+    if same_company is None:
+        same_company = is_known_name(stored, corrected.partner_name)
+    names = Companies([stored]).former_names(stored) | {stored.partner_name: True}
+    names.pop(corrected.partner_name, None)
+    corrected.corrected_names = {name: is_same and same_company for name, is_same in names.items()}
+    if is_said_to_be_same(corrected) and not same_company:
+        corrected.answers = {**corrected.answers, QUESTION: [ANOTHER]}
 
 
 def last_of_company(record: OutsourcingVersion) -> OutsourcingVersion:

@@ -4,7 +4,15 @@ from collections.abc import Iterator, Sequence
 from typing import cast
 
 from history import side_effects
-from records.contracts.companies import QUESTION, Companies, is_respelling, is_said_to_be_same, is_same_company
+from records.contracts.companies import (
+    ANOTHER,
+    QUESTION,
+    SAME,
+    Companies,
+    is_said_to_be_same,
+    is_same_company,
+)
+from records.contracts.partner_names import partner_key
 from records.models import OutsourcingVersion, RecordVersion
 from records.sheets.fields import Owner
 from records.sheets.kinds import OUTSOURCING
@@ -40,19 +48,43 @@ def shared_values(sheet: OutsourcingVersion, former: OutsourcingVersion, names: 
     return shared
 
 
-def follow_company(draft: RecordVersion, saved: RecordVersion) -> None:
+def has_company_values(sheet: OutsourcingVersion) -> bool:
+    return not all(is_empty(getattr(sheet, name)) for name in (*_PARTIES, *_SIGNATURE))
+
+
+def follow_company(draft: RecordVersion, saved: RecordVersion, same_company: bool | None = None) -> None:
     """Take the former company's values off a draft, or give them back. `saved` is the draft before this edit.
 
     Only the edit that changes the company does so. What is typed afterwards is the new company's own.
+    `same_company`: what the person who changed the name said of it.
     """
-    if not (isinstance(draft, OutsourcingVersion) and isinstance(saved, OutsourcingVersion) and draft.is_change):
+    if not (isinstance(draft, OutsourcingVersion) and isinstance(saved, OutsourcingVersion)):
         return
+    is_renamed = draft.partner_name != saved.partner_name
+    if is_renamed and draft.is_change:
+        _follow_name(draft, saved, same_company)
+    # A renewal may get its new contract number before the new company's name, and keeps it.
+    if is_renamed and same_company is False and (not draft.is_change or changes_company(saved)):
+        _drop_values(draft, saved, (*_PARTIES, *_SIGNATURE))
+    if draft.is_change:
+        _follow_former_company(draft, saved)
+
+
+def _follow_name(draft: OutsourcingVersion, saved: OutsourcingVersion, same_company: bool | None) -> None:
+    """Keep the stored answer true, which compares the draft's company with that of the version in force."""
+    was_another = changes_company(saved)
+    if same_company is not None:
+        answer = SAME if same_company and not was_another else ANOTHER
+        draft.answers = {**draft.answers, QUESTION: [answer]}
+    elif is_said_to_be_same(saved) and partner_key(saved.partner_name) != partner_key(draft.partner_name):
+        draft.answers = {key: answer for key, answer in draft.answers.items() if key != QUESTION}
+    elif was_another and not is_same_company(saved, draft):
+        _drop_values(draft, saved, (*_PARTIES, *_SIGNATURE))
+
+
+def _follow_former_company(draft: OutsourcingVersion, saved: OutsourcingVersion) -> None:
     former = cast(OutsourcingVersion, draft.replaces)
     is_renamed = draft.partner_name != saved.partner_name
-    if is_renamed and is_said_to_be_same(saved):  # that answer was about the name before
-        draft.answers = {key: answer for key, answer in draft.answers.items() if key != QUESTION}
-    if is_renamed and changes_company(saved) and _names_third_company(draft, saved):
-        _drop_values(draft, saved, (*_PARTIES, *_SIGNATURE))
     if draft.replaces_id != saved.replaces_id:
         for source in (cast(OutsourcingVersion, saved.replaces), former):
             if not is_same_company(source, draft):
@@ -64,10 +96,6 @@ def follow_company(draft: RecordVersion, saved: RecordVersion) -> None:
             _drop_values(draft, former)
         elif was_another and not is_another:
             _restore_values(draft, former)
-
-
-def _names_third_company(draft: OutsourcingVersion, saved: OutsourcingVersion) -> bool:
-    return not (is_respelling(saved.partner_name, draft.partner_name) or is_same_company(saved, draft))
 
 
 def _drop_values(draft: OutsourcingVersion, former: OutsourcingVersion, fields: Sequence[str] = COMPANY_FIELDS) -> None:

@@ -19,7 +19,7 @@ from exchange.questions import Question
 from exchange.resources import OWN_NUMBERS, RegisterResource, Step, no_step
 from exchange.versioned import ID, id_text, is_number
 from history.writing import Actor
-from records.contracts.companies import is_respelling, is_same_company, respelling_note
+from records.contracts.companies import is_known_name, note_corrected_name
 from records.contracts.company_values import shared_values
 from records.contracts.partner_names import PartnerBook, bare_name, partner_key
 from records.importing.businesses import BusinessBook
@@ -55,13 +55,12 @@ _BY_PROCEDURE = "承認の手続を経た記録票、または変更・終了の
 
 def _passes_facts_on(stored: RecordVersion, corrected: OutsourcingVersion) -> bool:
     """A row rewrites its version, so another company's name would stand over what the former one did."""
-    if not isinstance(stored, OutsourcingVersion) or is_respelling(stored.partner_name, corrected.partner_name):
+    if not isinstance(stored, OutsourcingVersion) or stored.partner_name == corrected.partner_name:
         return False
     names = ("subcontracts", "contract_number", "clauses_signed_on", "return_certificate_on", "last_inspected_on")
     contract = stored.outsourcing
     has_facts = shared_values(corrected, stored, names) or contract.supervision.exists() or contract.incidents.exists()
-    corrected.partner = None  # it is linked by its name only when it is saved
-    return bool(has_facts) and not is_same_company(stored, corrected)
+    return bool(has_facts) and not is_known_name(stored, corrected.partner_name)
 
 
 class RecordResource(RegisterResource):
@@ -286,6 +285,7 @@ class RecordResource(RegisterResource):
             if faults := self._refusals(draft):
                 return faults
             draft.life = self._corrected(draft)
+            note_corrected_name(draft.life, draft.standing, None)
         faults = migrating.faults_of(draft.life, self.today)
         if not faults:
             draft.remarks += self._remarks(draft)
@@ -346,8 +346,6 @@ class RecordResource(RegisterResource):
         if "partner_name" in draft.values and (draft.is_new or "partner_name" in self._changed(draft)):
             found += [Remark(self._label("partner_name"), words) for words in self._of_the_partner(record)]
         if not draft.is_new:
-            if note := respelling_note(draft.standing, record):
-                found.append(Remark(self._label("partner_name"), note, is_guess=True))
             return found
         business = draft.values["business"]
         if not self.businesses.has_run(record.proposal.department_id, business):

@@ -1,23 +1,23 @@
-"""The forms of the interview: its first two pages, and a page's part of the editor's form."""
+"""The form of a page of the interview: some questions over a part of the editor's form."""
 
 import re
-from collections.abc import Sequence
-from copy import copy, deepcopy
+from collections.abc import Mapping, Sequence
+from copy import copy
 from dataclasses import replace
-from datetime import date
-from typing import cast
+from typing import TypedDict, cast
 
 from django import forms
 from django.http import QueryDict
 
-from common.forms import WardForm
 from common.municipality import localize
-from organization.models import User
-from records.interview import stored
-from records.interview.script import Question, pages
-from records.models import RecordVersion
-from records.planning.forms import QuestionsForm, intentions
-from records.planning.procedures import Plan
+from records.contracts.company_values import has_company_values
+from records.contracts.forms import company_question
+from records.interview import script, stored
+from records.interview.causes import cause_of_question
+from records.interview.script import Question
+from records.interview.shared_answers import shared_line
+from records.interview.steps import followers
+from records.models import OutsourcingVersion, RecordVersion
 from records.review.checks.items import split_items
 from records.review.services.completeness import missing_fields
 from records.sheets import activity_values
@@ -26,29 +26,14 @@ from records.sheets.fields import SheetField
 from records.sheets.forms.by_kind import FORMS
 from records.sheets.forms.data_categories import show_suggestions
 from records.sheets.forms.parts import criterion_figures, with_criterion
-from records.sheets.kinds import KINDS, OUT_OF_PURPOSE, OUTSOURCING, RecordKind, is_judged_by_act, kind_of
+from records.sheets.kinds import is_judged_by_act, kind_of
 from records.sheets.kinds.base import partner_named
 from records.sheets.legal_grounds import BETWEEN_ORGANS, open_families
 from registry.kind_proposals import with_kinds_for
 from registry.models import ActivityVersion
 from web.interview import CHIPS, Block
 
-NEW_ACTIVITY = "activity"
-_EXAMPLES = {
-    "outsourcing": "通知書の印刷と封入、データ入力、窓口の受付、公の施設の指定管理",
-    "linkage": "クラウドサービスの利用、金融機関へのオンライン照会",
-    "out-of-purpose": "給付の対象者を決めるために、税の情報を参照する",
-    "provision": "他の自治体や団体に名簿を送付する",
-}
 _NUMBERED = re.compile(r"[(（]?(\d+)[)）.．]?\s*(.+)")
-
-
-def options() -> list[tuple[str, str, str, str]]:
-    """Code, what one plans to do, an example, and the name of the procedure."""
-    return [
-        *((code, words, _EXAMPLES[code], KINDS[code].short) for code, words in intentions()),
-        (NEW_ACTIVITY, "個人情報を扱う業務を新たに始める", "新しい助成金の申請を受け付ける", "業務登録"),
-    ]
 
 
 def _items_of(text: str) -> list[str]:
@@ -56,56 +41,6 @@ def _items_of(text: str) -> list[str]:
     items = [one.text for one in split_items(text)]
     numbered = [found for at, one in enumerate(items, 1) if (found := _NUMBERED.fullmatch(one)) and int(found[1]) == at]
     return [found[2] for found in numbered] if len(numbered) == len(items) > 1 else items
-
-
-class IntentionForm(WardForm):
-    """何をしますか."""
-
-    kind = forms.MultipleChoiceField(
-        label="予定していること", choices=lambda: [one[:2] for one in options()], widget=forms.CheckboxSelectMultiple
-    )
-
-
-class BusinessForm(QuestionsForm):
-    """業務と目的 of a draft that does not exist yet."""
-
-    title = forms.CharField(
-        label="件名", max_length=200, required=False, help_text="空欄の場合は、業務の名称から付けます。"
-    )
-
-    def __init__(self, data: QueryDict | None, *, kinds: Sequence[RecordKind], actor: User, day: date) -> None:
-        super().__init__(data, actor=actor, day=day)
-        further = [(code, words) for code, words in intentions() if KINDS[code] not in kinds]
-        added = data.getlist("further_kinds") if data else []
-        kinds = [KINDS[code] for code, _ in intentions() if KINDS[code] in kinds or code in added]
-        self.kinds = list(kinds)
-        kept = {"activity", "activity_name", "department", "makes_file", "title"}
-        kept |= {"providing_activity"} if OUT_OF_PURPOSE in kinds else set()
-        self.fields = {name: field for name, field in self.fields.items() if name in kept}
-        self.fields["purpose"] = deepcopy(FORMS[kinds[0].code].base_fields["purpose"])
-        self.fields["purpose"].required = True
-        if OUTSOURCING in kinds:
-            self.fields["title"].help_text = "空欄の場合は、後で入力する委託の件名になります。"
-        if further:
-            self.fields["further_kinds"] = forms.MultipleChoiceField(
-                label="併せて行うこと",
-                choices=further,
-                required=False,
-                widget=forms.CheckboxSelectMultiple({"class": "boxes-v"}),
-            )
-        self.fields["makes_file"].widget.attrs |= CHIPS
-        for field in self.fields.values():
-            field.label = str(field.label).split("\u3000")[-1]  # without its number in the questionnaire
-        pages()[kinds[0].code][0].questions[-1].word(self["purpose"])
-
-    def clean(self) -> dict[str, object]:
-        self.cleaned_data["kind"] = [kind.code for kind in self.kinds]
-        return super().clean()
-
-    def plan(self) -> Plan:
-        unasked = dict.fromkeys(["uses_cloud", "connects", "uses_numbers", "providing_activity", "persons", "start"])
-        self.cleaned_data = unasked | {"partner_name": ""} | self.cleaned_data
-        return super().plan()
 
 
 def _with_codes(data: QueryDict, choices: Sequence[Question]) -> QueryDict:
@@ -125,10 +60,29 @@ def _shown_fields(question: Question, record: RecordVersion, cell: str) -> list[
     return fields
 
 
+def _kept_alone(data: QueryDict | None, questions: Sequence[Question]) -> list[Question]:
+    """A released form's `alone` names no question, and means the whole page."""
+    ticked = data.getlist("alone") if data else []
+    if set(ticked) - script.questions().keys():
+        return list(questions)
+    return [question for question in questions if question.key in ticked]
+
+
+class PageArguments(TypedDict):
+    questions: Sequence[Question]
+    values: Mapping[str, object]
+    answers: Mapping[Question, list[str]]
+    lock: int
+    alone: Sequence[Question]
+    fills_earlier: bool
+    same_company: bool | None
+
+
 class PageForm:
     """The editor's form with only the fields that `questions` ask, and their choices.
 
     `offered`: the items of the 業務. `cell`: the row of the sheet from which it was opened.
+    `records`: the sheets of the proposal. Later ones share its answers, and earlier ones too if it `fills_earlier`.
     """
 
     def __init__(
@@ -139,6 +93,8 @@ class PageForm:
         offered: str = "",
         *,
         cell: str = "",
+        records: Sequence[RecordVersion] = (),
+        fills_earlier: bool = False,
     ) -> None:
         self.record, self.questions = record, questions
         self.choices = [one for one in questions if one.choices]
@@ -173,10 +129,35 @@ class PageForm:
         if self.items:
             form.needed -= {"kinds"}  # they are proposed from the items
             form.optional_notes = form.optional_notes | {"kinds": ""}
-        self.blocks = [self._block(one) for one in questions]
+        self.fills_earlier = fills_earlier
+        self.alone = _kept_alone(data, questions)
+        following = followers(record, questions, records, fills_earlier=fills_earlier)
+        self._ask_company(following)
+        self.blocks = [
+            replace(
+                self._block(question),
+                cause=cause_of_question(question, record),
+                shared=shared_line(record, question, records, following),
+                is_alone=question in self.alone,
+            )
+            for question in questions
+        ]
         if data is None and form.fields.keys() & {"linked_on", "period_from", "volume", "persons"}:
             self._fill_from(activity_values.activity_of(record))
         self._propose_responsible()
+
+    def _ask_company(self, following: Mapping[RecordVersion, Sequence[Question]]) -> None:
+        """Ask where the answer decides something: in a change, or with values that belong to the company."""
+        if "partner_name" not in self.names:
+            return
+        partner = script.questions()["partner"]
+        sheets = [self.record]
+        if partner not in self.alone:
+            sheets += [other for other, shared in following.items() if partner in shared]
+        for sheet in sheets:
+            if isinstance(sheet, OutsourcingVersion) and (sheet.is_change or has_company_values(sheet)):
+                company_question.ask_company(self.form, sheet, script.questions()["company"].example)
+                return
 
     def _propose_responsible(self) -> None:
         """A 課 may have been registered without its head's title, which the sheet requires."""
@@ -230,6 +211,8 @@ class PageForm:
         if shown != question.sheet_fields(self.record):  # the question's words are about the other fields
             heading = question.more_label if len(fields) > 1 else ""
             return Block(question, heading, fields, [])
+        if "partner_name" in names and company_question.FIELD in form.fields:
+            fields.insert(1, form[company_question.FIELD])
         if self.items in names and "registered_items" in form.fields:
             fields.insert(0, form["registered_items"])
             fields[1].label, fields[1].help_text = "ほかの項目", ""
@@ -260,6 +243,18 @@ class PageForm:
         for name in [name for name in missing if is_strict and name in self.names]:
             form.add_error(name, form.fields[name].error_messages["required"])
         return not form.errors
+
+    def arguments(self) -> PageArguments:
+        """Return what `answer_questions` takes from a valid form."""
+        return PageArguments(
+            questions=self.questions,
+            values=self.values,
+            answers=self.answers,
+            lock=self.form.cleaned_data["lock"],
+            alone=self.alone,
+            fills_earlier=self.fills_earlier,
+            same_company=company_question.company_answer(self.form),
+        )
 
     def _answer(self, question: Question, is_strict: bool) -> list[str]:
         given, other = self.form.cleaned_data, f"{question.key}_other"

@@ -7,19 +7,20 @@ from uuid import UUID, uuid4
 from django.db import transaction
 from django.db.models import TextField
 
-from history import side_effects
+from common.wareki import PartialDate
 from history.once import once
 from history.writing import Actor
 from organization.locks import locked
 from records.interview import stored
 from records.interview.script import Question, pages_of, questions_of
-from records.interview.steps import followers
+from records.interview.shared_answers import contracts_beside
+from records.interview.steps import followers, linkages_beside
 from records.models import LinkageVersion, OutsourcingVersion, PaperSection, Proposal, RecordVersion
 from records.planning.procedures import Plan
 from records.planning.services.planning import start_proposal
 from records.proposals.services import drafting
 from records.proposals.services.locks import lock_proposal
-from records.review.checks.procedures import REASONS, called_for, chosen_for, is_missing
+from records.review.checks.procedures import called_for, chosen_for, is_missing
 from records.sheets import sharing
 from records.sheets.carrying import carried_values, said_on
 from records.sheets.contract_titles import contract_title
@@ -71,40 +72,72 @@ def answer_questions(
     answers: Answers,
     lock: int,
     actor: Actor,
-    alone: bool = False,
+    alone: bool | Sequence[Question] = False,
     adds_sheets: bool = False,
+    fills_earlier: bool = False,
+    same_company: bool | None = None,
 ) -> list[str]:
-    """Save fields and choices and, unless `alone`, the later sheets that share a question. Raises as `edit_record`.
+    """Save fields and choices, also on the later sheets that share a question. Raises as `edit_record`.
 
+    `alone`: the questions that change no other sheet, or True for all. `fills_earlier`: earlier sheets share too.
     `adds_sheets`: a choice that is newly made brings the sheet that it calls for.
     Returns the labels of the changed choices whose former sentence may remain: reworded by hand, or in a 資料.
     """
     answers = {question: question.coded(answer) for question, answer in answers.items()}
     records = lock_proposal(record.proposal).records()
     before = next((one for one in records if one == record), record)
-    following = {} if alone else followers(before, questions, records)
-    saved = _save(before, with_kinds_for(before, values, "kinds"), answers, lock, actor)
+    kept_alone = questions if alone is True else alone or ()
+    shared = [question for question in questions if question not in kept_alone]
+    following = followers(before, shared, records, fills_earlier=fills_earlier)
+    saved = _save(before, with_kinds_for(before, values, "kinds"), answers, lock, actor, same_company)
     current = list(records)
-    for other, shared in following.items():
+    for other, its_questions in following.items():
         if type(other) is type(saved) and not sharing.shares_counterpart(saved, other):
             continue  # this very page has set them apart
-        names = [name for one in shared for name in one.names(other)]
-        if type(other) is type(before):  # a text that was equal stays equal when it is reworded
-            texts = filter(None, (one.target(other) for one in shared))
-            names += [name for name in texts if getattr(other, name) == getattr(before, name)]
-        carried = {name: said_on(saved, other, name) for name in names}
-        chosen = {one: answers[one] for one in shared if one in answers}
-        carried = {name: value for name, value in carried.items() if value is not None}
-        changed = _save(other, carried, chosen, other.lock, actor)
-        sharing.report_change(other, changed, records)
-        current[records.index(other)] = changed
-    if not alone and isinstance(before, LinkageVersion) and isinstance(saved, LinkageVersion):
-        _share_received_items(before, saved, current, actor)
+        carried = _shared_values(before, saved, other, its_questions)
+        chosen = {question: answers[question] for question in its_questions if question in answers}
+        current[records.index(other)] = _save(other, carried, chosen, other.lock, actor, same_company)
+    passed_on = copy(saved)  # what the other sheets may learn of it
+    for question in kept_alone:
+        for name in question.names(saved):
+            setattr(passed_on, name, getattr(before, name))
+    if isinstance(before, LinkageVersion) and isinstance(passed_on, LinkageVersion):
+        _share_received_items(before, passed_on, current, actor)
+    if isinstance(before, OutsourcingVersion) and isinstance(passed_on, OutsourcingVersion):
+        _share_last_day(before, passed_on, current, actor)
     if adds_sheets:
         for kind in chosen_for(saved):
-            if kind not in chosen_for(before) or any(_new_gaps(kind, before, saved, current)):
-                _serve_called_sheet(kind, before, saved, alone, actor)
+            if kind not in chosen_for(before) or any(_new_gaps(kind, before, passed_on, current)):
+                _serve_called_sheet(kind, before, passed_on, actor)
     return [one.label for one, answer in answers.items() if _leaves_sentence(before, one, answer)]
+
+
+def _shared_values(
+    before: RecordVersion, saved: RecordVersion, other: RecordVersion, questions: Sequence[Question]
+) -> dict[str, object]:
+    names = [name for question in questions for name in question.names(other)]
+    if type(other) is type(before):  # a text that was equal stays equal when it is reworded
+        texts = filter(None, (question.target(other) for question in questions))
+        names += [name for name in texts if getattr(other, name) == getattr(before, name)]
+    carried = {name: said_on(saved, other, name) for name in names}
+    return {name: value for name, value in carried.items() if value is not None}
+
+
+def _share_last_day(
+    before: OutsourcingVersion, saved: OutsourcingVersion, records: Sequence[RecordVersion], actor: Actor
+) -> None:
+    """Give a linkage the contract's last day for as long as the clerk says that both end together."""
+    old_day = _common_last_day(before)
+    new_day = _common_last_day(saved)
+    if old_day == new_day:
+        return
+    for linkage in linkages_beside(saved, records):
+        if linkage.linked_until.is_blank or linkage.linked_until == old_day:
+            _save(linkage, {"linked_until": new_day or ""}, {}, linkage.lock, actor)
+
+
+def _common_last_day(contract: OutsourcingVersion) -> PartialDate | None:
+    return contract.period_to if contract.answers.get("linkage_end") == ["with_contract"] else None
 
 
 def _share_received_items(
@@ -113,29 +146,21 @@ def _share_received_items(
     """Add what a linkage now receives to the items that the same company handles as a contractor."""
     if saved.received_items == before.received_items:
         return
-    for other in records:
-        if not isinstance(other, OutsourcingVersion) or other.is_end:
-            continue
-        if sharing.differing(saved, other, ["partner_name", "activity_name"]):
-            continue
+    for other in contracts_beside(saved, records):
         items = without_received(other.items, before)
         if items != before.provided_items:  # a list that the clerk wrote separately loses nothing
             items = other.items
-        changed = _save(other, {"items": with_received(items, saved)}, {}, other.lock, actor)
-        sharing.report_change(other, changed, records)
+        _save(other, {"items": with_received(items, saved)}, {}, other.lock, actor)
 
 
-def _serve_called_sheet(
-    kind: RecordKind, before: RecordVersion, saved: RecordVersion, alone: bool, actor: Actor
-) -> None:
+def _serve_called_sheet(kind: RecordKind, before: RecordVersion, saved: RecordVersion, actor: Actor) -> None:
     """Add it once, so that it can be removed. Its gaps then take later answers, which it would ask in other words."""
     records = saved.proposal.records()
     if kind not in chosen_for(before) and is_missing(kind, saved, records):
         add_missing_sheet(saved.proposal, kind=kind, token=uuid4(), actor=actor)
-        side_effects.report(f"{kind.label}の追加（{REASONS[kind.code]}。回答済みの内容は引き継いでいます）")
-    elif not alone:
+    else:
         for other, values in _new_gaps(kind, before, saved, records):
-            sharing.report_change(other, _save(other, values, {}, other.lock, actor), records)
+            _save(other, values, {}, other.lock, actor)
 
 
 def _new_gaps(
@@ -158,7 +183,12 @@ def _gaps(record: RecordVersion, source: RecordVersion) -> dict[str, object]:
 
 
 def _save(
-    record: RecordVersion, values: Mapping[str, object], answers: Answers, lock: int, actor: Actor
+    record: RecordVersion,
+    values: Mapping[str, object],
+    answers: Answers,
+    lock: int,
+    actor: Actor,
+    same_company: bool | None = None,
 ) -> RecordVersion:
     values = dict(values)
     for question, answer in answers.items():
@@ -169,7 +199,9 @@ def _save(
             values[name] = _rewritten(text, old, new) if takes_lines or not new else "、".join(new)
     given = stored.read(record.answers) | {question.key: answer for question, answer in answers.items()}
     given = {key: answer for key, answer in given.items() if answer}
-    return drafting.edit_record(copy(record), values=values, answers=given, lock=lock, actor=actor)
+    return drafting.edit_record(
+        copy(record), values=values, answers=given, lock=lock, actor=actor, same_company=same_company
+    )
 
 
 def _rewritten(text: str, old: Sequence[str], new: Sequence[str]) -> str:

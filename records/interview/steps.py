@@ -7,13 +7,13 @@ from django.db.models import TextField
 from django.urls import reverse
 
 from organization.models import User
+from records.contracts.companies import QUESTION as COMPANY
 from records.contracts.company_values import changes_company
 from records.interview.script import Page, Question, page_url, pages_of, questions_of
 from records.interview.unconfirmed import unconfirmed_of
-from records.models import Proposal, RecordVersion
+from records.models import LinkageVersion, Proposal, RecordVersion
 from records.planning.recipient_lists import may_be_repeated
 from records.proposals.progress import hand_on_url
-from records.register.services.revisions import is_untouched
 from records.review.checks import RULES
 from records.review.checks.reading import Reading
 from records.review.services.completeness import missing_fields
@@ -23,19 +23,34 @@ from records.sheets.kinds import OUTSOURCING, RecordKind, is_judged_by_act, kind
 from records.sheets.kinds.base import is_empty
 from web.interview import resume_at
 
+_LAST_PAGE = "further"
 
-def _finds(rule: str, record: RecordVersion) -> bool:
-    return RULES[rule].find(Reading(record.proposal, [record], [])) is not None
+
+def found_by(rule: str, record: RecordVersion) -> tuple[str, ...]:
+    """Return the items or places that a check finds on this one sheet."""
+    finding = RULES[rule].find(Reading(record.proposal, [record], []))
+    return finding.parts if finding else ()
+
+
+def linkages_beside(contract: RecordVersion, records: Sequence[RecordVersion]) -> list[LinkageVersion]:
+    linkages = [other for other in records if isinstance(other, LinkageVersion)]
+    return [linkage for linkage in linkages if sharing.are_of_one_service(linkage, contract)]
+
+
+def _may_end_a_linkage(contract: RecordVersion, records: Sequence[RecordVersion]) -> bool:
+    has_end = kind_of(contract).period(contract)[1] is not None
+    return has_end and any(linkage.linked_until.is_blank for linkage in linkages_beside(contract, records))
 
 
 _CONDITIONS: dict[str, Callable[[RecordVersion], bool]] = {
     "change": lambda record: record.is_change,
     "duty": lambda record: record.is_change or kind_of(record) is OUTSOURCING,
     "fixed_term": may_be_repeated,
+    "open_term": lambda record: not (getattr(record, "period_to", None) or getattr(record, "contract_to", None)),
     "ordinance": lambda record: not is_judged_by_act(record) or bool(getattr(record, "criterion_type", None)),
     "other_company": lambda record: not getattr(record, "partner_is_open", True) and changes_company(record),
-    "sensitive": lambda record: record.sensitive_data == "yes" or _finds("K7", record),
-    "undecided": lambda record: _finds("K12", record),
+    "sensitive": lambda record: record.sensitive_data == "yes" or bool(found_by("K7", record)),
+    "undecided": lambda record: bool(found_by("K12", record)),
 }
 
 
@@ -45,6 +60,8 @@ def applies(question: Question, record: RecordVersion, records: Sequence[RecordV
         return True
     if question.when == "sheet":  # it only finds out whether another sheet is needed
         return question.may_call_for_more(records)
+    if question.when == "linked_contract":
+        return _may_end_a_linkage(record, records)
     return _CONDITIONS[question.when](record)
 
 
@@ -67,22 +84,34 @@ def follows(record: RecordVersion, earlier: RecordVersion, question: Question) -
         return False
     if type(record) is type(earlier) and not _is_alike(record, earlier, question):
         return False
-    if _lacks(record, question) and not _lacks(earlier, question):  # an outsourcing needs an end, a linkage none
-        return False
     partners = {one.partner_name for one in (record, earlier) if hasattr(one, "partner_name")}
     if len(partners) > 1 and question.key != "business":
         return False
     said = [(getattr(record, name), said_on(earlier, record, name)) for name in question.names(record)]
-    is_same = all(own == other or (is_empty(own) and is_empty(other)) for own, other in said)
+    is_same = all(other is None or own == other or (is_empty(own) and is_empty(other)) for own, other in said)
     return is_same and question.answer(record) == question.answer(earlier)
 
 
+def _is_answered_by(record: RecordVersion, earlier: RecordVersion, question: Question) -> bool:
+    """A contract takes its first day from a linkage, and is still asked for its last."""
+    if not follows(record, earlier, question):
+        return False
+    if type(record) is type(earlier):
+        return True
+    main = [field.name for field in question.sheet_fields(record) if not field.is_folded]
+    return all(said_on(earlier, record, name) is not None for name in main)
+
+
 def followers(
-    record: RecordVersion, questions: Sequence[Question], records: Sequence[RecordVersion]
+    record: RecordVersion,
+    questions: Sequence[Question],
+    records: Sequence[RecordVersion],
+    *,
+    fills_earlier: bool = False,
 ) -> dict[RecordVersion, list[Question]]:
-    """The later sheets of `records` for which `record` answers some of `questions`, each with these."""
-    later = [one for one in records if one.position > record.position]
-    shared = {one: [question for question in questions if follows(one, record, question)] for one in later}
+    """The other sheets of `records` for which `record` answers some of `questions`, each with these."""
+    others = [one for one in records if one != record and (fills_earlier or one.position > record.position)]
+    shared = {one: [question for question in questions if follows(one, record, question)] for one in others}
     return {one: its for one, its in shared.items() if its}
 
 
@@ -104,12 +133,13 @@ class Step:
         return page_url(self.record, self.page)
 
     @property
-    def place(self) -> tuple[int, int]:
-        return self.record.position, pages_of(self.record).index(self.page)
+    def place(self) -> tuple[int, ...]:
+        # Any sheet's answers can call for a question of 追加の確認, which must not appear behind the user.
+        return self.page.slug == _LAST_PAGE, self.record.position, pages_of(self.record).index(self.page)
 
     @property
     def is_awaited(self) -> bool:
-        return not self.is_done or is_untouched(self.record)
+        return not self.is_done
 
     @property
     def lacks_fields(self) -> bool:
@@ -127,19 +157,22 @@ class Step:
 
 
 def steps_of(records: Sequence[RecordVersion]) -> list[Step]:
-    """Sheet by sheet; a page with nothing left to ask is dropped."""
+    """Sheet by sheet, and 追加の確認 last; a page with nothing left to ask is dropped."""
     steps = []
     for at, record in enumerate(records):
         for page in pages_of(record):
             applying = [one for one in page.questions if applies(one, record, records)]
-            if own := [one for one in applying if not any(follows(record, other, one) for other in records[:at])]:
+            own = [one for one in applying if not any(_is_answered_by(record, other, one) for other in records[:at])]
+            # The company is asked about beside its name. The page is for a name that came by another way.
+            if own and not (page.slug == COMPANY and own[0].answer(record)):
                 steps.append(Step(record, page, own, records))
-    return steps
+    return sorted(steps, key=lambda step: step.page.slug == _LAST_PAGE)
 
 
 def resume_url(user: User, proposal: Proposal) -> str:
-    """The first page that is not done, else 回答の確認. A returned draft opens there, with what was said of it."""
+    """The first page that is not done, else 回答の確認. A returned draft and a change open there."""
     records = proposal.records()
     if not records:
         return reverse("add_record", args=[proposal.pk])
-    return resume_at([] if proposal.return_reason else steps_of(records), lambda: hand_on_url(user, proposal, records))
+    new_steps = [step for step in steps_of(records) if not step.record.is_change]
+    return resume_at([] if proposal.return_reason else new_steps, lambda: hand_on_url(user, proposal, records))

@@ -7,7 +7,7 @@ from typing import cast
 from uuid import UUID, uuid4, uuid5
 
 from django.contrib import messages
-from django.http import HttpResponse
+from django.http import HttpResponse, QueryDict
 from django.utils import timezone
 from django.views.decorators.http import require_http_methods, require_safe
 
@@ -17,13 +17,17 @@ from history import conflicts
 from history.errors import StaleEdit
 from organization import rules
 from organization.http import SignedInRequest
-from records.interview import services
-from records.interview.forms import NEW_ACTIVITY, BusinessForm, IntentionForm, PageForm, options
+from records.contracts.forms.company_question import MARKER
+from records.interview import script, services
+from records.interview.causes import cause_of_sheet
+from records.interview.duplicates import warn_of_duplicates
+from records.interview.forms import PageForm
 from records.interview.script import pages_of
-from records.interview.steps import Step, applies, followers, resume_url, steps_of
+from records.interview.start_forms import NEW_ACTIVITY, BusinessForm, IntentionForm, options
+from records.interview.steps import Step, applies, resume_url, steps_of
 from records.models import Partner, Proposal, RecordVersion
 from records.planning.forms import INTENTIONS, OwnActivityField
-from records.planning.services.planning import similar_drafts, started_with
+from records.planning.services.planning import started_with
 from records.planning.views import procedures
 from records.proposals.progress import hand_on_url
 from records.proposals.services.copying import files_to_copy
@@ -31,8 +35,7 @@ from records.proposals.views.base import PROPOSALS, records_of
 from records.review.checks.procedures import chosen_for
 from records.review.comparing import text_of
 from records.review.examples import examples
-from records.sheets import sharing
-from records.sheets.kinds import KINDS, RecordKind, kind_of
+from records.sheets.kinds import KINDS, OUTSOURCING, RecordKind, kind_of
 from records.sheets.stale import in_words_of
 from records.sheets.views.closing import answer_closed
 from registry.models import ActivityVersion
@@ -76,14 +79,14 @@ def _ask_business(request: SignedInRequest, kinds: Sequence[RecordKind], section
         token = uuid5(UUID(int=request.user.pk), request.GET.urlencode() + request.POST.get("token", ""))
         plan, given = form.plan(), form.cleaned_data
         with refusals_in(form):
-            is_repeated, drafts = started_with(token, request.user), list(similar_drafts(plan))
+            is_repeated = started_with(token, request.user)
             proposal = services.start_interview(
                 plan, title=given["title"] or plan.title, purpose=given["purpose"], token=token, actor=request.user
             )
             if is_repeated:
                 messages.warning(request, "案件は作成済みです。回答は、「業務と目的」の画面で修正してください。")
-            elif drafts:
-                messages.warning(request, f"同じ業務の下書き「{drafts[0]}」が、ほかにあります。")
+            else:
+                warn_of_duplicates(request, [], proposal.records())
             return go_to(request, paused(request) or resume_url(request.user, proposal))
     kinds = form.kinds
     steps = steps_of([kind.model(proposal=Proposal()) for kind in kinds])
@@ -123,11 +126,14 @@ def answer_questions(
     questions = [one for one in page.questions if applies(one, record, records)]
     if current and "checking" not in request.GET:
         questions = list(current.questions)
+    if data is not None and MARKER not in data and kind is OUTSOURCING:
+        questions = _as_released(questions, data)
     if not questions:
         return go_to(request, "resume_proposal", pk=record.proposal_id)
     versions = ActivityVersion.objects.filter(activity=getattr(record, "providing_activity_id", record.activity_id))
     activity = versions.nameable(timezone.localdate()).first()
-    asked, differences = PageForm(data, record, questions, activity.items if activity else ""), []
+    asked = PageForm(data, record, questions, activity.items if activity else "", records=records)
+    differences = []
     form = sections.form(lambda: asked.form)
     if asked.is_valid(is_strict=goes_on(request)):
         with refusals_in(form):
@@ -138,13 +144,15 @@ def answer_questions(
                 differences = conflicts.conflicts(form, refusal.current, asked.values, in_words_of(record))
                 raise
             menu_counts.keep(request)
+            before = records
             records = record.proposal.records()
+            warn_of_duplicates(request, before, records)
             _warn_of_spare_sheets(request, record, records)
             check_url = partial(hand_on_url, request.user, record.proposal, records)
             return go_to(request, next_url(request, Step(record, page, ()), steps_of(records), check_url))
     names = [name for name in asked.names if name in _WITH_EXAMPLES]
     similar = examples(request.user, record, names) if names else {}
-    following = followers(record, questions, records)
+    is_first_of_sheet = current and current == next(step for step in steps if step.record == record)
     context = {
         "proposal": record.proposal,
         "kind": kind,
@@ -154,8 +162,7 @@ def answer_questions(
         "steps": steps,
         "current": current,
         "differences": differences,
-        "followers": [sharing.describe(sheet, sharing.number_of(sheet, records)) for sheet in following],
-        "keeps_counterpart": kind.counterpart[0] in asked.names and kind in map(kind_of, following),
+        "cause": cause_of_sheet(record, records) if is_first_of_sheet else "",
         "activity": activity,
         "partners": Partner.objects.values_list("name", flat=True) if "partner_name" in asked.names else (),
         "last_time": _last_time(asked),
@@ -164,17 +171,15 @@ def answer_questions(
     return answer_form(request, "records/interview_page.html", context, invalid=form.is_bound)
 
 
+def _as_released(questions: Sequence[script.Question], data: QueryDict) -> list[script.Question]:
+    """A released form sends 契約の期間 with another page, and does not know 電算結合の終了."""
+    optional = ("term", "linkage_end")
+    kept = [question for question in questions if question.key not in optional]
+    return [*kept, *(script.questions()[key] for key in optional if key in data)]
+
+
 def _save(request: SignedInRequest, asked: PageForm) -> None:
-    remaining = services.answer_questions(
-        asked.record,
-        questions=asked.questions,
-        values=asked.values,
-        answers=asked.answers,
-        lock=asked.form.cleaned_data["lock"],
-        actor=request.user,
-        alone="alone" in request.POST,
-        adds_sheets=True,
-    )
+    remaining = services.answer_questions(asked.record, **asked.arguments(), actor=request.user, adds_sheets=True)
     for label in remaining:
         messages.warning(
             request,
@@ -186,7 +191,7 @@ def _warn_of_spare_sheets(request: SignedInRequest, before: RecordVersion, recor
     """An answer that is taken back removes no sheet: somebody may have written in it."""
     called = {*chosen_for(before)} & {*map(kind_of, records)}
     for kind in called - {kind for one in records for kind in chosen_for(one)}:
-        words = "不要な場合は、案件の画面から記録票の編集を開き、「この記録票を削除」を押してください。"
+        words = "不要な場合は、「回答の確認」で「この記録票を削除」を押してください。"
         messages.warning(request, f"回答を変更しましたが、{kind.label}は残っています。{words}")
 
 

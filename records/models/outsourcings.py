@@ -39,6 +39,15 @@ class Arrangement(models.TextChoices):
     DESIGNATION = "designation", "指定管理"
 
 
+class CorrectedNamesField(models.JSONField):
+    """The names that corrections have replaced, each with whether it meant the same company."""
+
+    def in_words(self, names: dict[str, bool]) -> str:
+        """For the audit trail."""
+        words = {True: "同じ事業者", False: "別の事業者"}
+        return "\n".join(f"{name}（{words[is_same]}）" for name, is_same in names.items())
+
+
 class OutsourcingVersion(WithPeriod, WithPartner, RecordVersion):
     """外部委託記録票. Its fields are those of the ward's papers on outsourcing (domain §1.8, §6.4)."""
 
@@ -60,6 +69,7 @@ class OutsourcingVersion(WithPeriod, WithPartner, RecordVersion):
     contract_method = models.CharField("契約方法", max_length=100, blank=True)
     clauses_signed_on = PartialDateField("特記事項の締結日", blank=True)
     return_certificate_on = PartialDateField("返還・廃棄の証明書の日付", blank=True)
+    corrected_names = CorrectedNamesField("訂正前の委託先の名称", default=dict, blank=True)
     # Of a migrated record: the last visit in the former register. Later ones are supervision entries.
     last_inspected_on = models.DateField("前回の実地検査日", null=True, blank=True)
 

@@ -4,6 +4,7 @@ from collections.abc import Sequence
 from typing import Any
 
 from records.models import LinkageVersion, OutsourcingVersion, RecordVersion
+from records.sheets.data_categories import FIELDS as CATEGORIES
 from records.sheets.handled_items import with_received, without_received
 from records.sheets.kinds import kind_of
 from records.sheets.kinds.base import is_empty
@@ -19,6 +20,7 @@ _OF_THE_PLAN = {
     "continuing_clause": ("continuing_clause",),
     "ground_documents": ("ground_documents",),
 }
+_LAST_DAYS = ("period_to", "linked_until")
 _OF_THE_BUSINESS = {name: (name,) for name in ("activity_number", "activity_name")}
 _OF_THE_PARTNER = {
     **{name: (name,) for name in ("partner_name", "partner_address", "onward_partners", "volume", "flow_steps")},
@@ -51,7 +53,7 @@ def carried_values(record: RecordVersion, source: RecordVersion) -> dict[str, An
     values = {}
     for name in kind_of(record).editable:
         if name in fields and is_empty(getattr(record, name)):
-            known = [getattr(source, other, None) for other in fields[name]]
+            known = [getattr(source, other, None) for other in _sources(source, record, name)]
             if value := next((one for one in known if not is_empty(one)), None):
                 values[name] = value
     if "items" in values:
@@ -65,6 +67,23 @@ def said_on(source: RecordVersion, record: RecordVersion, name: str) -> object:
         return with_received(source.provided_items, source)
     if name == "provided_items" and isinstance(source, OutsourcingVersion) and isinstance(record, LinkageVersion):
         return without_received(source.items, record)
-    names = (name,) if type(source) is type(record) else (_OF_THE_PLAN | _OF_THE_PARTNER).get(name, (name,))
-    known = [getattr(source, other) for other in names if hasattr(source, other)]
+    known = [getattr(source, other) for other in _sources(source, record, name) if hasattr(source, other)]
     return next((one for one in known if not is_empty(one)), next(iter(known), None))
+
+
+def gaps_for(record: RecordVersion, source: RecordVersion, names: Sequence[str]) -> list[str]:
+    """Return the empty fields of `record` that take what `source` says in one of `names`."""
+    carried = [*_OF_THE_PLAN]
+    if getattr(record, "partner_name", "") in ("", getattr(source, "partner_name", "")):
+        carried += [*_OF_THE_PARTNER, *CATEGORIES]
+    empty = [name for name in kind_of(record).editable if name in carried and is_empty(getattr(record, name))]
+    return [name for name in empty if not set(names).isdisjoint(_sources(source, record, name))]
+
+
+def _sources(source: RecordVersion, record: RecordVersion, name: str) -> tuple[str, ...]:
+    if type(source) is type(record):
+        return (name,)
+    # A linkage often outlasts a yearly contract, so the interview asks whether both end together.
+    if name in _LAST_DAYS and {type(source), type(record)} == {LinkageVersion, OutsourcingVersion}:
+        return ()
+    return (_OF_THE_PLAN | _OF_THE_PARTNER).get(name, (name,))

@@ -20,6 +20,13 @@ def are_of_two_activities(one: RecordVersion, other: RecordVersion) -> bool:
     return bool(both and differing(one, other, ["activity_number", "activity_name"]))
 
 
+def are_of_one_service(linkage: RecordVersion, contract: RecordVersion) -> bool:
+    """Whether a linkage leads to the contractor of the same activity."""
+    if linkage.is_end or contract.is_end:
+        return False
+    return not differing(linkage, contract, ["partner_name", "activity_name"])
+
+
 def shares_counterpart(source: RecordVersion, other: RecordVersion) -> bool:
     """Whether `other` has the counterpart of `source`, or is for another activity and has none yet."""
     names = kind_of(source).counterpart

@@ -80,7 +80,7 @@ FIELDS = {
     "outsourcing": with_partner(RECORD).but(
         shown=f"{PERIOD} subject work items media volume protection subcontracts contract_number contract_from "
         "arrangement contract_to contract_renewal contract_method clauses_signed_on return_certificate_on",
-        left_out={NO_BOX: "last_inspected_on"},
+        left_out={NO_BOX: "last_inspected_on corrected_names"},
         steers={IDENTITY: "outsourcing"},
     ),
     "out-of-purpose": with_grounds("out-of-purpose").but(

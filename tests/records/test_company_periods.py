@@ -31,6 +31,7 @@ from tests.records.machine.walk import Walk
 from tests.registry.factories import registered_activity
 from tests.reverses.running import clock
 from tests.visiting import Visitor, words_of
+from tests.writes import rolled_back
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("module_layouts")]
 OLD = "見本印刷サービス株式会社"
@@ -109,6 +110,16 @@ def submit(user, url, **typed):
     return visitor.press(page, next(button for button in page.primary() if button.tag == "button"), typed)
 
 
+def rename(user, url, answer, **typed):
+    """Send a new name, and then the `answer` to the question that it brings up."""
+    page = submit(user, url, **typed)
+    if answer is None:
+        return page
+    assert (page.status, page.root.xpath("//input[@name='same_company'][@checked]")) == (422, [])
+    button = next(button for button in page.primary() if button.tag == "button")
+    return Visitor(user).press(page, button, {"same_company": answer})
+
+
 def text(user, url):
     page = Visitor(user).open(url)
     assert page.status == 200
@@ -136,7 +147,9 @@ def test_the_winner_of_the_tender_starts_with_nothing_of_the_old_company(ward, p
     marks = {"choice_*": "change", "note_*": "入札のため", "contract_number_*": "新第1号"}
     submit(ward.head, reverse("renew_contracts"), **marks)
     sheet = OutsourcingVersion.objects.get(replaces=ward.record)
-    saved = submit(ward.clerk, url_of(page[0], sheet, *page[1:]), partner_name=NEW, method=True, term=True)
+    saved = rename(
+        ward.clerk, url_of(page[0], sheet, *page[1:]), "another" if page[1:] else None, partner_name=NEW, method=True
+    )
     sheet = accept(sheet.proposal)
     assert (sheet.subcontracts, sheet.partner_address, sheet.contract_number) == ([], "", "新第1号")
     assert (sheet.items, "引き継ぎません" in saved.response.text) == (ward.record.items, True)
@@ -181,10 +194,34 @@ def test_the_same_company_under_another_name_keeps_what_it_has(ward, cause):
     if cause == "interview":
         submit(ward.clerk, url_of("answer_questions", sheet, "company"), company="same")
     sheet = accept(sheet.proposal)
-    if cause == "erratum":
-        correct(ward.record, partner_name="見本印刷サービセス株式会社")
+    if cause == "erratum":  # as release 0.7.0 stored it, without an answer
+        ward.record.refresh_from_db()
+        corrected = {"partner_name": "見本印刷サービセス株式会社", "partner": None}
+        ward.record.store_as(SYSTEM, action="correct_record", reason="誤記", **corrected)
     ward.travel(JUNE)
     assert (sheet.subcontracts, last_inspected_on(), findings()) == ([SUBCONTRACT], VISITED, {("unmet-checks", name)})
+
+
+@pytest.mark.parametrize(
+    ("name", "answer", "inspected_on"), [(f"西{OLD}", "another", None), ("見本社", "same", VISITED)]
+)
+def test_an_erratum_keeps_the_company_by_the_answer_and_not_by_the_likeness(ward, name, answer, inspected_on):
+    sheet = accept(change(ward).proposal)
+    typed = {"partner_name": name, "reason": "誤記", "evidence": "契約書"}
+    assert rename(person(Role.OFFICE), url_of("correct_record", sheet), answer, **typed).status == 200
+    assert last_inspected_on() == inspected_on
+
+
+@pytest.mark.parametrize("is_change", [True, False])
+def test_so_does_a_draft(ward, is_change):
+    east = {"partner_name": "東日本電信電話株式会社", "subcontracts": [SECOND_SUBCONTRACT]}
+    sheet = change(ward, **east) if is_change else made.the_record(draft(ward, **east))
+    url = url_of("answer_questions", sheet, "partner")
+    for name, answer, left in [("西日本電信電話株式会社", "another", []), ("NTT東日本", "same", [SECOND_SUBCONTRACT])]:
+        with rolled_back():
+            rename(ward.clerk, url, answer, partner_name=name, method=True)
+            sheet.refresh_from_db()
+            assert (sheet.partner_name, sheet.subcontracts) == (name, left)
 
 
 @pytest.mark.parametrize(("winner", "inspected_on"), [(NEW, None), (OLD, VISITED)])

@@ -55,7 +55,7 @@ def test_the_sheet_is_named_when_it_comes_and_when_it_is_spare_and_stays_removed
     def said(handover):
         return client.get(send(client, record, "items", **ITEMS, handover=handover)["Location"], follow=True).text
 
-    assert "電算結合記録票の追加" in said("line")
+    assert "電算結合記録票にも反映します" in said("line")
     with rolled_back():
         assert "電算結合記録票は残っています" in said("paper")
     drafting.remove_record(record.proposal.records()[1], actor=clerk)

@@ -290,6 +290,5 @@ def test_a_table_does_not_put_another_company_over_the_facts_of_the_former_one()
     header = ["管理番号", *HEADER]
     (refused,) = bring("outsourcings", header, [key, *ROW[:3], "株式会社見本データ", ROW[4]])
     assert "変更の案件を作成" in refused.faults[0].message
-    (respelt,) = bring("outsourcings", header, [key, *ROW[:3], "見本印刷所株式会社", ROW[4]])
-    assert outcomes([respelt]) == ["changed"]
-    assert any(remark.is_guess and "表記の訂正" in remark.message for remark in respelt.remarks)
+    (similar,) = bring("outsourcings", header, [key, *ROW[:3], "見本印刷所株式会社", ROW[4]])
+    assert "--correct-by-id" in similar.faults[0].message

@@ -67,19 +67,21 @@ def send(client, record, slug, **given):
     return response
 
 
-def answer_all(client, page, **given):
+def answer_all(client, page, seen=None, **given):
     """Answers page after page, a choice that is not `given` with its first.
 
-    Returns the last page and the questions that were asked.
+    Returns the last page and the questions that were asked. `seen` collects the pages.
     """
     keys = []
     while "asked" in page.context:
         asked = page.context["asked"]
+        if seen is not None:
+            seen.append(page)
         keys += [one.key for one in asked.questions]
         data = {field.name: field.value() or TYPED.get(field.name, "") for field in asked.form}
         data = {name: value for name, value in data.items() if value}
         data = {one.key: next(iter(one.choices)) for one in asked.choices} | data | {"lock": asked.record.lock}
-        data |= {"cloud": "no", "connects": "no"} | given
+        data |= {"cloud": "no", "connects": "no", "takes_questions": "1"} | given
         sent = client.post(address(asked.record, page.context["page"].slug), data)
         assert sent.status_code == 303, sent.context["form"].errors
         page = client.get(sent["Location"])
@@ -109,7 +111,7 @@ def test_the_script_names_only_what_exists():
         assert {*KINDS[code].required} <= {
             name for one in questions for name in (*one.names(KINDS[code].model()), *one.into)
         }
-        assert all(one.key not in fields if one.choices else {*one.fields} & {*fields} for one in questions)
+        assert all(one.key not in fields if one.choices else one.names(KINDS[code].model()) for one in questions)
         assert {name for one in questions for name in one.settles if name.isascii()} <= {*RULES}
 
 

@@ -16,7 +16,7 @@ OF_THE_PROCEDURE = {
     "id", "proposal", "position", "lock", "status", "route", "replaces", "valid_from", "valid_to", "is_superseded",
     "is_called_off", "ends_on", "end_reason", "consent_ends_on", "consent_end_reason", "transferred_to", "reported_on",
     "council_date", "consultation_number", "change_council_date", "change_consultation_number", "confirmation",
-    "confirmation_note", "answers", "partner", "criterion", "last_inspected_on",
+    "confirmation_note", "answers", "partner", "criterion", "last_inspected_on", "corrected_names",
 }  # fmt: skip
 RESOURCES = [
     record_tables.LinkageResource,

@@ -148,14 +148,6 @@ def test_a_change_from_the_first_day_holds_when_the_head_approves_it_after_that_
     assert OutsourcingVersion.objects.as_of(APRIL).get() == sheet
 
 
-def test_an_erratum_says_that_it_takes_a_similar_name_for_the_same_company(ward):
-    typed = {"partner_name": "見本印刷サービセス株式会社", "reason": "誤記", "evidence": "契約書"}
-    assert (
-        "表記の訂正として扱い"
-        in submit(person(Role.OFFICE), url_of("correct_record", ward.record), **typed).response.text
-    )
-
-
 def test_a_waiting_renewal_renews_nothing_that_was_overtaken_meanwhile(ward):
     batch = renew(ward, ward.record)
     transfer = {"department": made.section("国保課"), "on": date(2026, 2, 2), "reason": "移管"}

@@ -154,12 +154,14 @@ def edit_record(
     same_for_all: bool = False,
     sibling_locks: Mapping[int, int] | None = None,
     answers: Mapping[str, Sequence[str]] | None = None,
+    same_company: bool | None = None,
 ) -> RecordVersion:
     """記録票の編集: save what was typed; `same_for_all` writes what they may share into the sheets beside it too.
 
     `sibling_locks` are the locks of those sheets (by pk) as the person saw them; None overwrites whatever they hold.
     A sheet that would stay as it is is not written. Raises StaleEdit when somebody saved one of the sheets in between,
     or added one; ValidationError for what the tables refuse. `answers` replaces the interview's stored choices.
+    `same_company`: whether a contractor's new name means the company that was saved before.
     """
     record = locked_record(record, actor, "edit_record")
     if record.is_end:
@@ -172,7 +174,7 @@ def edit_record(
         if sibling_locks is not None and sibling_locks.get(sibling.pk) != sibling.lock:
             raise StaleEdit(sibling)
     own, linked = {name: values[name] for name in kind.editable if name in values}, record.activity_id
-    _write(record, own if answers is None else own | {"answers": answers}, actor)
+    _write(record, own if answers is None else own | {"answers": answers}, actor, same_company)
     records = record.proposal.records() if siblings else []
     for sibling in siblings:
         before = copy(sibling)
@@ -190,14 +192,14 @@ def siblings_of(record: RecordVersion) -> list[RecordVersion]:
     return list(beside.order_by("position", "pk"))
 
 
-def _write(record: RecordVersion, values: dict[str, Any], actor: Actor) -> None:
+def _write(record: RecordVersion, values: dict[str, Any], actor: Actor, same_company: bool | None = None) -> None:
     before = _columns(record)
     saved = copy(record)
     for name, value in values.items():
         setattr(record, name, value)
     _follow_day(record)
     kind_of(record).derive(record)
-    follow_company(record, saved)
+    follow_company(record, saved, same_company)
     if (after := _columns(record)) == before:
         return
     if not all(map(looks_same, before.values(), after.values())):
@@ -239,7 +241,6 @@ def _follow_subject(record: RecordVersion, old: str, new: str, actor: Actor) -> 
     if is_named_alike and all(sibling.position > record.position for sibling in siblings_of(record)):
         title = title_of_contract(new, records)[:room] + suffix
         record.proposal = proposal.store_as(actor, action="edit_proposal", title=title, lock=proposal.lock + 1)
-        side_effects.report(f"案件の件名（「{title}」）")
 
 
 def _columns(record: RecordVersion) -> dict[str, Any]:

@@ -2,7 +2,6 @@
 
 from collections.abc import Sequence
 
-from history import side_effects
 from history.writing import Actor
 from records.models import OutsourcingVersion, Proposal, RecordVersion
 from records.sheets.kinds import OUTSOURCING, kind_of
@@ -24,7 +23,6 @@ def follow_sheets(
     title = _offered_title(after)
     if title and title != proposal.title and proposal.title == _offered_title(before):
         proposal.store_as(actor, action="edit_proposal", title=title, lock=proposal.lock + 1)
-        side_effects.report(f"案件の件名（「{title}」）")
 
 
 def _offered_title(records: Sequence[RecordVersion]) -> str:

@@ -1,5 +1,6 @@
 """変更と正誤: what may still happen to a record after it took effect."""
 
+from copy import copy
 from datetime import date
 from typing import Any
 from uuid import UUID
@@ -11,6 +12,7 @@ from common.wareki import BLANK, PartialDate
 from history.once import once, sent_before
 from history.writing import Actor
 from organization.models.departments import heir_for
+from records.contracts.companies import note_corrected_name
 from records.importing.services.migrating import require_essentials
 from records.interview.stored import lasting
 from records.models import Proposal, RecordVersion
@@ -143,11 +145,19 @@ def _template(last: PartialDate) -> PartialDate:
 
 @transaction.atomic
 def correct_record(
-    record: RecordVersion, *, values: dict[str, Any], reason: str, lock: int, actor: Actor, evidence: str = ""
+    record: RecordVersion,
+    *,
+    values: dict[str, Any],
+    reason: str,
+    lock: int,
+    actor: Actor,
+    evidence: str = "",
+    same_company: bool | None = None,
 ) -> RecordVersion:
     """正誤（決定後の訂正）: the paper was wrong, the use was not; same version, and the trail keeps what stood before.
 
     Boxes that say what the council was asked need `evidence`: the document which shows that the decision said so.
+    `same_company`: whether a contractor's corrected name means the company that stood there.
     Raises StaleEdit, NotInForceYet, NothingToCorrect, NotASlip, RecordIncomplete, RouteDoesNotFit, ChangeTooEarly.
     """
     record = locked_record(record, actor, "correct_record")
@@ -156,7 +166,9 @@ def correct_record(
         raise NotInForceYet
     route, before = record.route, columns_of(record)
     was_offered = route in offered_routes(record, record.proposal.form_date)
+    stored = copy(record)
     fill_in(record, values, before)
+    note_corrected_name(record, stored, same_company)
     kind_of(record).derive(record)
     record.route = route  # the office's choice at the acceptance; what is written suggests another at most
     if was_offered and route not in offered_routes(record, record.proposal.form_date):

@@ -6,7 +6,6 @@ from datetime import date
 from functools import partial
 from typing import Any, cast
 
-from django.contrib import messages
 from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import render
 from django.urls import reverse
@@ -20,7 +19,7 @@ from history.stories import Story
 from organization import rules
 from printing import output, sheets
 from printing.answering import answer_pdf
-from records.contracts.companies import respelling_note
+from records.contracts.forms.company_question import company_answer
 from records.contracts.services import contracts
 from records.contracts.services.supervision import is_supervised
 from records.importing.services.completing import missing_labels
@@ -231,11 +230,7 @@ class CorrectRecordView(RecordFormView):
 
     def perform(self, form: Any) -> Any:
         given = {name: form.cleaned_data[name] for name in ("reason", "evidence", "lock")}
-        before = copy(self.object)
-        corrected = self.call_service(values=form.values(), **given)
-        if note := respelling_note(before, corrected):
-            messages.warning(self.request, note)
-        return corrected
+        return self.call_service(values=form.values(), same_company=company_answer(form), **given)
 
     def compare(self, form: Any, conflict: StaleEdit) -> list[Difference]:
         return refuse(form, conflict)

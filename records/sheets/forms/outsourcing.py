@@ -5,6 +5,7 @@ from typing import Any
 from django import forms
 
 from records.contracts.companies import QUESTION
+from records.contracts.forms.company_question import MARKER, ask_company
 from records.interview import stored
 from records.interview.script import questions
 from records.models import OutsourcingVersion
@@ -83,6 +84,10 @@ class OutsourcingForm(PeriodForm, RecordForm):
         super().__init__(*args, **kwargs)
         if self.instance.is_change and self.instance.valid_from is None:
             self._ask_company()
+        if kwargs.get("asks_reason"):
+            self.fields[MARKER] = forms.CharField(widget=forms.HiddenInput, required=False, initial="1")
+            advice = "途中から別の事業者に替わった場合は、正誤ではなく、変更の案件を作成してください。"
+            ask_company(self, self.instance, advice)
 
     def _ask_company(self) -> None:
         question = questions()[QUESTION]

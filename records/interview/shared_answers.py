@@ -1,0 +1,62 @@
+"""The line beside a question that names the other sheets which its answer fills."""
+
+from collections.abc import Iterator, Mapping, Sequence
+
+from records.interview.script import Question
+from records.models import LinkageVersion, OutsourcingVersion, RecordVersion
+from records.review.checks.procedures import chosen_for
+from records.sheets import sharing
+from records.sheets.carrying import gaps_for, said_on
+from records.sheets.kinds import kind_of, sheet_name
+
+
+def shared_line(
+    record: RecordVersion,
+    question: Question,
+    records: Sequence[RecordVersion],
+    following: Mapping[RecordVersion, Sequence[Question]],
+) -> str:
+    """Return an empty text for an answer that stays on its own sheet."""
+    places = []
+    for other, names in _filled(record, question, records, following):
+        kind = kind_of(other)
+        number = sharing.number_of(other, records)
+        place = f"{number}枚目の{sheet_name(other)}" if number else kind.label
+        if len(names) == 1 and kind is not kind_of(record):
+            place += f"の「{kind.label_of(names[0])}」"
+        places.append(place)
+    return f"{'、'.join(places)}にも反映します。" if places else ""
+
+
+def contracts_beside(linkage: LinkageVersion, records: Sequence[RecordVersion]) -> list[OutsourcingVersion]:
+    contracts = [other for other in records if isinstance(other, OutsourcingVersion)]
+    return [contract for contract in contracts if sharing.are_of_one_service(linkage, contract)]
+
+
+def _filled(
+    record: RecordVersion,
+    question: Question,
+    records: Sequence[RecordVersion],
+    following: Mapping[RecordVersion, Sequence[Question]],
+) -> Iterator[tuple[RecordVersion, list[str]]]:
+    names = question.names(record)
+    if isinstance(record, LinkageVersion) and "received_items" in names:
+        for contract in contracts_beside(record, records):
+            yield contract, ["items"]
+    for other in records:
+        if question in following.get(other, ()):
+            if type(other) is type(record) and _names_own_counterpart(record, names):
+                continue
+            main = [field.name for field in question.sheet_fields(other) if not field.is_folded]
+            yield other, [name for name in main if said_on(record, other, name) is not None]
+        elif _was_called_by(other, record) and (gaps := gaps_for(other, record, names)):
+            yield other, gaps
+
+
+def _names_own_counterpart(record: RecordVersion, names: Sequence[str]) -> bool:
+    """A counterpart is filled in on a sheet of the same kind, but never replaced there."""
+    return any(name in names and record.serializable_value(name) for name in kind_of(record).counterpart)
+
+
+def _was_called_by(other: RecordVersion, record: RecordVersion) -> bool:
+    return other.position > record.position and not other.is_change and kind_of(other) in chosen_for(record)

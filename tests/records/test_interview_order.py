@@ -1,0 +1,101 @@
+"""The interview goes straight on, says what an answer does before it is saved, and asks nothing that it knows."""
+
+import pytest
+from lxml import html
+
+from records.interview.script import questions
+from records.interview.services import answer_questions
+from records.models import Proposal
+from records.sheets.kinds import LINKAGE, OUTSOURCING
+from tests.records import factories as made
+from tests.records.test_interview import address, answer_all, clerk_of, send, start
+from tests.visiting import words_of
+
+pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("module_layouts")]
+CLOUD = {"handover": "line", "cloud": "yes", "items": "氏名", "provided_items": "氏名", "received_items": "病歴"}
+PARTNER = {"partner_name": "見本株式会社", "period_from": "R29.4.1", "period_to": "R30.3.31", "method": "tender"}
+TERMS = {"subcontracting": "forbidden", "terms": "oath"}
+
+
+def texts(page, class_name):
+    return [words_of(element) for element in html.fromstring(page.text).find_class(class_name)]
+
+
+def cloud_service(client, **given):
+    answer_all(client, start(client, "outsourcing"), **CLOUD | given)
+    return Proposal.objects.get().records()
+
+
+@pytest.mark.parametrize("first", ["outsourcing", "linkage"])
+def test_no_step_appears_behind_the_user_and_no_banner_follows_a_save(client, first):
+    pages = []
+    _, keys = answer_all(client, start(client, first), pages, **CLOUD)
+    visited = [pages[0].context["steps"][0].url]
+    for page in pages:
+        visited.append(page.request["PATH_INFO"])
+        assert [step.url for step in page.context["steps"]][: len(visited)] == visited
+        assert "保存に伴い" not in page.text
+    causes = "".join(cause for page in pages for cause in texts(page, "cause"))
+    assert causes.count("記録票も作成します") == 1
+    assert "項目に「病歴」があるため" in causes
+    assert (keys.count("restriction"), keys.count("linkage_end"), keys.count("term")) == (1, 1, 0)
+
+
+def test_a_shared_answer_names_the_other_cell_and_can_be_kept_from_it(client):
+    contract, linkage = cloud_service(client)
+    lines = texts(client.get(address(contract, "purpose")), "shared-answer")
+    assert "電算結合記録票の「電算結合の目的」にも反映します" in lines[1]
+    (line,) = texts(client.get(address(linkage, "items")), "shared-answer")
+    assert "外部委託記録票の「取り扱う個人情報」" in line
+    send(client, contract, "items", items="住所", volume="約9人", handover="line", alone="items")
+    linkage.refresh_from_db()
+    assert (linkage.provided_items, linkage.volume) == ("氏名", "約9人")
+
+
+def test_the_later_sheet_fills_the_earlier_one_where_its_page_says_so(client):
+    contract, linkage = cloud_service(client)
+    page = {"questions": [questions()["purpose"]], "values": {"purpose": "経費の削減"}, "answers": {}}
+    answer_questions(linkage, **page, lock=linkage.lock, actor=linkage.proposal.written_by, fills_earlier=True)
+    contract.refresh_from_db()
+    assert contract.purpose == "経費の削減"
+
+
+def test_a_linkage_ends_with_its_contract_only_while_the_clerk_says_so(client):
+    contract, linkage = cloud_service(client, linkage_end="open")
+
+    def last_day():
+        linkage.refresh_from_db()
+        return linkage.linked_until.text
+
+    assert last_day() == ""
+    send(client, contract, "terms", **TERMS, linkage_end="with_contract")
+    assert last_day() == "R30.3.31"
+    send(client, contract, "partner", **PARTNER | {"period_to": "R31.3.31"})
+    assert last_day() == "R31.3.31"
+    send(client, contract, "terms", **TERMS, linkage_end="open")
+    assert last_day() == ""
+
+
+def test_the_term_is_asked_without_a_last_day_and_a_released_form_still_sends_it_with_the_dates(client):
+    contract = made.the_record(made.draft(OUTSOURCING, period_from="", period_to="", continues_from="R29.4.1"))
+    clerk_of(client, contract.proposal.department)
+    assert [*send(client, contract, "terms", **TERMS, takes_questions="1").context["form"].errors] == ["term"]
+    send(client, contract, "partner", **PARTNER, term="one_year")
+    assert send(client, contract, "terms", **TERMS).status_code == 303
+    assert contract.answers["term"] == ["one_year"]
+
+
+def test_a_duplicate_is_named_once_as_soon_as_the_partner_is_known(client):
+    contract = start(client, "outsourcing", "linkage").context["asked"].record
+    same = {"activity_number": contract.activity_number, "activity_name": contract.activity_name}
+    same |= {"department": contract.proposal.department, "partner_name": "見本㈱", "activity": contract.activity}
+    in_force = made.the_record(made.decided(LINKAGE, **same))
+    under_way = made.draft(OUTSOURCING, **same)
+
+    def messages_after(name):
+        page = client.get(send(client, contract, "partner", **PARTNER | {"partner_name": name})["Location"])
+        return [set(html.fromstring(str(message)).xpath("//a/@href")) for message in page.context["messages"]]
+
+    assert messages_after("別の会社") == []
+    assert messages_after("見本株式会社") == [{in_force.get_absolute_url(), under_way.get_absolute_url()}]
+    assert messages_after("見本株式会社") == []

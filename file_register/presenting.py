@@ -74,7 +74,9 @@ def _public_steps(entries: list[PublicEntry], held: PersonalFileVersion | None, 
 class FilePage(EntryPage):
     """One file as its page shows it on a day."""
 
-    register, compare, editors = FILES, differences, {"edit_personal_file": Button("編集")}
+    register = FILES
+    compare = differences
+    editors = {"edit_personal_file": Button("編集", route="resume_personal_file")}
 
     def __init__(self, user: User, file: PersonalFile, day: date, today: date) -> None:
         versions = list(SCANS.asked(duties.with_facts(visible_versions(user, file), day), user))

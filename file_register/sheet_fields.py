@@ -24,6 +24,7 @@ FILE_FIELDS = (
     EntryField("anonymised_period", "anonymised_period", "anonymised_period"),
     EntryField("remarks", "remarks", "remarks"),
     EntryField("starts_on", question="change_day"),
+    EntryField("has_my_number", question="my_number"),
     EntryField("activities", question="business"),
     EntryField("persons", question="persons"),  # the file's newest count
     EntryField("held_from", question="file_start"),

@@ -66,10 +66,6 @@ class FileStepView(VersionStepView):
         return self.file
 
 
-class ReturnPersonalFileView(steps.ReturnView, VersionStepView):
-    pass
-
-
 class WithdrawPersonalFileView(steps.WithdrawView, VersionStepView):
     pass
 

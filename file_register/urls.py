@@ -33,7 +33,6 @@ urlpatterns = in_menu(
         step_views.RequestFileAbolitionView.as_view(),
         name="request_file_abolition",
     ),
-    path("versions/<int:pk>/return/", step_views.ReturnPersonalFileView.as_view(), name="return_personal_file"),
     path("versions/<int:pk>/withdraw/", step_views.WithdrawPersonalFileView.as_view(), name="withdraw_personal_file"),
     path("versions/<int:pk>/register/", step_views.RegisterPersonalFileView.as_view(), name="register_personal_file"),
     path("versions/<int:pk>/rename/", step_views.RenameFileSectionView.as_view(), name="rename_file_section"),

@@ -1,6 +1,6 @@
 """記録の種別の候補: the kinds that a list of items names, by the form's own examples and words like them.
 
-A page that saves items proposes the kinds and says so. Imports and corrections take only what they are given.
+A page that saves items proposes the kinds. Imports and corrections take only what they are given.
 """
 
 import re
@@ -33,8 +33,8 @@ def kinds_in(items: str) -> list[str]:
     return [kind.value for kind, words in _WORDS.items() if re.search(words, text)]
 
 
-def with_proposed_kinds(before: Mapping[str, Any], values: Mapping[str, Any], field: str) -> dict[str, Any]:
-    """`values` with the kinds in `field` following their `items`, and a message if that changed them.
+def _following_items(before: Mapping[str, Any], values: Mapping[str, Any], field: str) -> dict[str, Any]:
+    """Return `values` with the kinds in `field` following their `items`.
 
     Ticks that the user has just changed stand. Of older ones, only those that were all proposed go with their items.
     """
@@ -47,15 +47,24 @@ def with_proposed_kinds(before: Mapping[str, Any], values: Mapping[str, Any], fi
     kinds = named if not ticked or (named and ticked == earlier) else ticked | (named - earlier)
     if kinds == ticked:
         return dict(values)
-    added = f"項目からの候補として、{_named(kinds - ticked)}を選択しています。" if kinds - ticked else ""
-    dropped = f"項目にない{_named(ticked - kinds)}を外しています。" if ticked - kinds else ""
-    side_effects.report(f"種別（{added}{dropped}異なる場合は変更してください）")
     return {**values, field: [code for code in ItemKind.values if code in kinds]}
 
 
+def with_proposed_kinds(before: Mapping[str, Any], values: Mapping[str, Any], field: str) -> dict[str, Any]:
+    """Propose the kinds for a full editor, with a message if that changed them."""
+    proposed = _following_items(before, values, field)
+    if proposed != values:
+        kinds = {*proposed[field]}
+        ticked = {*values.get(field, before[field])}
+        added = f"項目からの候補として、{_named(kinds - ticked)}を選択しています。" if kinds - ticked else ""
+        dropped = f"項目にない{_named(ticked - kinds)}を外しています。" if ticked - kinds else ""
+        side_effects.report(f"種別（{added}{dropped}異なる場合は変更してください）")
+    return proposed
+
+
 def with_kinds_for(row: Model, values: Mapping[str, Any], field: str) -> dict[str, Any]:
-    """`with_proposed_kinds` for an edit of a stored `row`."""
-    return with_proposed_kinds(model_to_dict(row, ["items", field]), values, field)
+    """Propose the kinds for an interview, whose question has announced it."""
+    return _following_items(model_to_dict(row, ["items", field]), values, field)
 
 
 def _named(codes: set[str]) -> str:

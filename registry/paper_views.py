@@ -43,6 +43,12 @@ class EditCollectingFormsView(VersionFormView):
     def lines(self) -> Any:
         return CollectingForms(self.get_form_kwargs().get("data"), initial=_standing(self.object))
 
+    def get_back_url(self) -> str:
+        if "checking" in self.request.GET:  # opened from its cell
+            query = {"sheet": f"activity-{self.object.pk}"}
+            return reverse("submit_activity", args=[self.object.pk], query=query, fragment="cell-forms")
+        return super().get_back_url()
+
     def get_initial(self) -> dict[str, Any]:
         return {"lock": self.object.lock}
 

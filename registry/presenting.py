@@ -24,7 +24,10 @@ class ActivityPage(EntryPage):
     """One business as its page shows it on a day."""
 
     register, compare = ACTIVITIES, differences
-    editors = {"edit_activity": Button("編集"), "edit_collecting_forms": Button("帳票を編集", icon="docs")}
+    editors = {
+        "edit_activity": Button("編集", route="resume_activity"),
+        "edit_collecting_forms": Button("帳票を編集", icon="docs"),
+    }
 
     def __init__(self, user: User, activity: Activity, day: date, today: date) -> None:
         versions = list(SCANS.asked(visible_versions(user, activity), user))

@@ -91,6 +91,7 @@ def edit_activity(version: ActivityVersion, *, values: dict[str, Any], lock: int
     if version.ends_on:
         raise steps.AsksForEnd
     filings.register_of(version).ask_for_day(version, values.get("starts_on", version.starts_on))
+    version.has_my_number = values.get("has_my_number", version.has_my_number)
     fill(version, values)
     return version.save_as(actor, action="edit_activity")
 

@@ -38,4 +38,5 @@ ACTIVITY_FIELDS = (
     EntryField("abolished_on", "abolished_on"),
     EntryField("is_searchable", question="keeping"),
     EntryField("starts_on", question="change_day"),
+    EntryField("has_my_number", question="my_number"),
 )

@@ -23,7 +23,6 @@ urlpatterns = in_menu(
         views.RequestActivityAbolitionView.as_view(),
         name="request_activity_abolition",
     ),
-    path("versions/<int:pk>/return/", views.ReturnActivityView.as_view(), name="return_activity"),
     path("versions/<int:pk>/withdraw/", views.WithdrawActivityView.as_view(), name="withdraw_activity"),
     path("versions/<int:pk>/register/", views.RegisterActivityView.as_view(), name="register_activity"),
     path("versions/<int:pk>/abolish/", views.AbolishActivityView.as_view(), name="abolish_activity"),

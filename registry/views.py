@@ -100,10 +100,6 @@ class ActivityStepView(VersionFormView):
         return {"lines": reading.lines(self.object), "impact": impact}
 
 
-class ReturnActivityView(steps.ReturnView, ActivityStepView):
-    pass
-
-
 class WithdrawActivityView(steps.WithdrawView, ActivityStepView):
     pass
 

@@ -15,7 +15,7 @@ Version: TypeAlias = ActivityVersion | PersonalFileVersion
 # By the answer to 保有の方法: the file's 種別, and whether it has a twin on paper.
 KEEPING = {"computer": (FileKind.COMPUTER, False), "both": (FileKind.COMPUTER, True), "manual": (FileKind.MANUAL, None)}
 # The fields of a 業務, by the file's field that says the same.
-_OF_ACTIVITY = {"scope": "subjects"} | {name: name for name in ("purpose", "items", "has_sensitive", "persons")}
+SHARED_FIELDS = {"scope": "subjects"} | {name: name for name in ("purpose", "items", "has_sensitive", "persons")}
 
 
 def keeping_of(file: PersonalFileVersion) -> str:
@@ -27,10 +27,10 @@ def facts_of(version: Version) -> dict[str, Any]:
     if isinstance(version, ActivityVersion):
         sources = "、".join(version.collected_from_labels)
         note = f"（{version.collection_note}）" if version.collection_note else ""
-        facts = {name: getattr(version, own) for name, own in _OF_ACTIVITY.items()}
+        facts = {name: getattr(version, own) for name, own in SHARED_FIELDS.items()}
         return facts | {"collection_method": f"{sources}収集{note}" if sources else version.collection_note}
     count = version.file.counts.as_of(timezone.localdate()).first()
-    facts = {name: getattr(version, name) for name in [*_OF_ACTIVITY, "collection_method"] if name != "persons"}
+    facts = {name: getattr(version, name) for name in [*SHARED_FIELDS, "collection_method"] if name != "persons"}
     return facts | {"persons": version.coming_count or (count.text if count else "")}
 
 
@@ -46,7 +46,7 @@ def carried(version: Version, before: Mapping[str, Any], after: Mapping[str, Any
     held = facts_of(version)
     changed = [name for name in held if is_same(held[name], before[name]) and not is_same(before[name], after[name])]
     if isinstance(version, ActivityVersion):
-        return {_OF_ACTIVITY[name]: after[name] for name in changed if name in _OF_ACTIVITY}
+        return {SHARED_FIELDS[name]: after[name] for name in changed if name in SHARED_FIELDS}
     return {name: after[name] for name in changed}
 
 

@@ -9,6 +9,7 @@ from django.utils import timezone
 
 from common import explicit_answers, persons
 from common.forms import WardForm, WardModelForm
+from common.wareki import format_date
 from file_register import ordinance_categories
 from file_register.activity_lines import names_of
 from file_register.interview.facts import KEEPING, Version, current, facts_of, files_of, keeping_of
@@ -19,11 +20,12 @@ from organization import modules, rules
 from organization.models import Department, User
 from registry import reading
 from registry.custom_fields import values as custom_values
-from registry.models import UNDECIDED, ActivityStatus, ActivityVersion
+from registry.models import UNDECIDED, ActivityVersion
 from web.interview import CHIPS, Block, Question
 from web.routes import link_to
 
 MARK = "interview"  # a hidden field of every page; a released form does not send it
+_INCLUSION: dict[bool | None, str] = {True: "含む", False: "含まない"}
 
 
 class PersonsField(forms.CharField):
@@ -35,6 +37,15 @@ class PersonsField(forms.CharField):
             return persons.parse(text).text if text else ""
         except persons.PersonsTextError as error:
             raise forms.ValidationError(str(error)) from error
+
+
+def inclusion_field(label: str) -> forms.TypedChoiceField:
+    return forms.TypedChoiceField(
+        label=label,
+        choices=list(_INCLUSION.items()),
+        coerce=lambda answer: answer == "True",
+        widget=forms.RadioSelect(CHIPS),
+    )
 
 
 def answers_of(version: Version, names: Sequence[str]) -> dict[str, Any]:
@@ -58,16 +69,30 @@ def text_of(version: Version, question: Question) -> str:
         return "、".join(names_of(version.activities).values()) if isinstance(version, PersonalFileVersion) else ""
     if custom_values.is_custom(question.key):
         return custom_values.field_named(question.key).text_in(version.custom_values)
+    if question.key == "forms" and isinstance(version, ActivityVersion):
+        return "\n".join(f"{form.line}\n{form.notice_line}" for form in version.forms_in_use)
+    if question.key == "change_day":
+        return format_date(version.starts_on) if version.starts_on else "登録の日"
+    if question.key == "my_number":
+        return _INCLUSION.get(version.has_my_number, "")
     values = answers_of(version, question.fields)
     if question.choices:
         return question.choices[values["keeping"]].label if values["keeping"] else ""
     texts = [(shown if kind_of(version) is FILE else reading.shown)(name, value) for name, value in values.items()]
-    return "／".join(filter(None, texts)) or ("なし" if question.key in ("recipients", "exclusions") else "")
+    return "／".join(filter(None, texts)) or (
+        "なし" if question.key in ("recipients", "exclusions", "withholding") else ""
+    )
 
 
 def applies(question: Question, version: Version) -> bool:
     if question.key == "business":
         return modules.is_on("activities")
+    if question.key == "number" and isinstance(version, ActivityVersion):
+        return not version.activity.number or version.has_other_number
+    if question.key == "change_day":
+        return bool(version.replaces_id) and not version.valid_from
+    if question.key == "my_number":
+        return version.has_my_number is not None and not version.valid_from
     if question.key == "entry_start":
         return isinstance(version, PersonalFileVersion) and is_new(version) and version.filed_with_id is not None
     if question.key in ("start", "file_start") and version.valid_from:  # one that is to come is moved, not changed
@@ -80,7 +105,11 @@ def ask(form: WardModelForm, version: Version, asked: Sequence[Question], *, is_
     asked = [one for one in asked if applies(one, version)]
     asked = [question for question in asked if question.key in form.fields or not custom_values.is_custom(question.key)]
     asked = [question for question in asked if not _is_left_out(form, question)]
-    if QUESTIONS["ordinance_sensitive"] in asked:
+    keys = {question.key for question in asked}
+    if "my_number" in keys:
+        form.fields["has_my_number"] = inclusion_field("特定個人情報")
+        form.initial["has_my_number"] = version.has_my_number
+    if "ordinance_sensitive" in keys:
         _ask_about_ordinance(form, version, is_strict=is_strict)
     added = [name for one in asked for name in one.fields if name in ("keeping", "persons")]
     if "keeping" in added:
@@ -125,13 +154,9 @@ def _is_left_out(form: forms.BaseForm, question: Question) -> bool:
 
 
 def _block(form: forms.BaseForm, version: Version, question: Question) -> Block:
-    """A registered one's are all folded away, since only a few of them change."""
     fields = [form[name] for name in question.fields if name in form.fields]
     more = [form[name] for name in question.more if name in form.fields]
-    if version.status == ActivityStatus.REGISTERED:
-        said = text_of(version, question) or "未記入"
-    else:
-        said = text_of(version, question) if question.when == "drafted" else ""
+    said = text_of(version, question) if question.when == "drafted" else ""
     if question.key == "ordinance_sensitive" and is_new(version):
         if explicit_answers.marker(fields[0]):
             said = ""

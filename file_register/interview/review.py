@@ -1,75 +1,43 @@
-"""回答の確認: the department hands its filing on, and the head approves it, beside the sheets as they will print."""
+"""回答の確認: the department hands its filing on, and the head approves or returns it, on its sheets."""
 
 from collections.abc import Iterator
 from copy import copy
-from datetime import date
 from typing import Any
 
 from django.forms import BaseForm
 from django.http import HttpResponse
-from django.utils.safestring import SafeString
 
 from common.municipality import localize
-from file_register import sheets as file_sheets
 from file_register.interview import forms
+from file_register.interview.cell_forms import CellEditor, ReturnForm
+from file_register.interview.cells import AnswerSheet, sheets_of
+from file_register.interview.comment_services import SEE_COMMENTS, return_filing
 from file_register.interview.facts import Version, files_of
+from file_register.interview.services import may_change
 from file_register.interview.steps import (
     ACTIVITY,
-    FILE,
-    REPEATED,
-    Step,
     is_new,
     kind_of,
     lacks_keeping,
-    needed_of,
-    pages_of,
     url_for,
 )
 from file_register.models import PersonalFileVersion
 from organization import modules, rules
 from organization.http import SignedInRequest
 from organization.paper_approvals import PaperApprovalMissing, works_alone
-from printing.errors import NoLayout
-from registry import sheets
 from registry.forms import FilingRegistrationForm
-from registry.kind_proposals import kinds_in
 from registry.misfits.relations import foreseen
-from registry.models import ActivityVersion
+from registry.models import HANDED_ON, ActivityVersion
 from registry.procedure import filings
 from registry.procedure.views import FilingView, handed_on_message, registered_message
 from web.forms import StepForm
-from web.interview import Answer
 from web.paper_approvals import PaperApprovalForm
-from web.sheets import sheet_html
 
 
-def _answers(version: Version) -> Iterator[Answer]:
-    for page in pages_of(version):
-        for question in page.questions:
-            if question.key not in REPEATED and forms.applies(question, version):
-                is_needed = not {*needed_of(version), "keeping", "persons"}.isdisjoint(question.fields)
-                text = forms.text_of(version, question) or ("" if is_needed else "未記入")
-                url = f"{Step(version, page).url}?checking={question.key}"
-                yield Answer(question.label, text, None, url)
-                if isinstance(version, ActivityVersion) and "item_kinds" in question.more:
-                    yield Answer("記録項目の種別", _kinds_of(version), None, url)
-
-
-def _kinds_of(version: ActivityVersion) -> str:
-    labels = "、".join(version.item_kind_labels)
-    is_proposed = labels and {*version.item_kinds} == {*kinds_in(version.items)}
-    return f"{labels}（記録項目からの候補のとおり）" if is_proposed else labels or "未記入"
-
-
-def _sheet(version: Version, has_files: bool, today: date) -> SafeString:
-    """As it will print once it is registered with its files."""
-    if kind_of(version) is FILE:
-        return sheet_html(file_sheets.CODE, version)
-    row = sheets.printable().get(pk=version.pk)
-    sheets.complete([row], today)
-    if has_files and not row.ends_on:
-        row.link_boxes = getattr(row, "link_boxes", {}) | {"files": True}
-    return sheet_html(sheets.CODE, row)
+def _fits_in_cell(editor: CellEditor) -> bool:
+    """One text does. Choices, and the items with their categories, get the question's own page."""
+    fields = [field for block in [*editor.blocks, *editor.categories] for field in block.all_fields]
+    return len(fields) == 1 and fields[0].widget_type in ("text", "textarea")
 
 
 def _doubts(parts: list[Version]) -> Iterator[str]:
@@ -141,23 +109,48 @@ class HandOnView(FilingView):
             return "承認依頼", "課長が承認すると、情報公開課に提出されます。"
         return "提出", "情報公開課へ提出します。登録または差戻しまで、内容は変更できません。"
 
+    def get_shown_sheet(self, sheets: list[AnswerSheet]) -> AnswerSheet:
+        """Return the chosen tab's, else the first with an open comment, else that of the URL."""
+        chosen = [sheet for sheet in sheets if sheet.tab == self.request.GET.get("sheet")]
+        commented = [sheet for sheet in sheets if sheet.open_lines]
+        own = [sheet for sheet in sheets if sheet.version == self.object]
+        return (chosen or commented or own or sheets)[0]
+
+    def open_editors(self, sheet: AnswerSheet) -> None:
+        for line in sheet.open_lines:
+            if line.question:
+                form = sheet.kind.form(instance=copy(sheet.version), auto_id=f"id_{line.key}_%s")
+                editor = CellEditor(form, sheet.version, line.question, self.user)
+                if _fits_in_cell(editor):
+                    editor.blocks[0].fields[0].field.widget.attrs["aria-describedby"] = f"said-{line.key}"
+                    line.editor = editor
+
     def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
-        """Each part of `filing` also gets its sheet and its answers."""
-        context, versions = super().get_context_data(**kwargs), self.get_parts()
-        lead, (label, follows) = versions[0], self.get_button()
-        for version, part in zip(versions, context["filing"], strict=True):
-            part["kind"] = kind_of(version)
-            try:
-                part["sheet"] = _sheet(version, len(versions) > 1, self.today)
-            except NoLayout as refusal:  # which holds no filing back
-                part["sheet"] = str(refusal)
-            if not version.ends_on:
-                part["answers"] = list(_answers(version))
-                part["may_edit"] = rules.may_on(self.user, f"edit_{kind_of(version).code}", version)
-        context |= {"lead": lead, "label": label}
-        context |= {"follows": localize(follows), "doubts": [] if lead.ends_on else list(_doubts(versions))}
-        context["foreseen"] = foreseen(versions, self.today)
-        return context | {"may_add_file": rules.may(self.user, "create_personal_file")}
+        context = super().get_context_data(**kwargs)
+        versions = self.get_parts()
+        lead = versions[0]
+        sheets = sheets_of(versions)
+        shown = self.get_shown_sheet(sheets)
+        editable = [sheet for sheet in sheets if may_change(self.user, sheet.version)]
+        if shown in editable:
+            self.open_editors(shown)
+        label, follows = self.get_button()
+        return context | {
+            "lead": lead,
+            "sheets": sheets,
+            "shown": shown,
+            "changed": [line for sheet in sheets for line in sheet.changed_lines],
+            "may_edit": shown in editable,
+            "may_add_file": kind_of(lead) is ACTIVITY and rules.may(self.user, "create_personal_file"),
+            "return_reason": "" if lead.return_reason == SEE_COMMENTS else lead.return_reason,
+            "commented": [line for sheet in sheets for line in sheet.lines if line.comment],
+            "open_lines": [line for sheet in editable for line in sheet.open_lines],
+            "missing": [line for sheet in editable for line in sheet.lines if line.is_missing],
+            "label": label,
+            "follows": localize(follows),
+            "doubts": [] if lead.ends_on else list(_doubts(versions)),
+            "foreseen": foreseen(versions, self.today),
+        }
 
 
 class ApproveView(HandOnView):
@@ -168,3 +161,26 @@ class ApproveView(HandOnView):
 
     def page_context(self, form: BaseForm) -> dict[str, Any]:
         return super().page_context(form) | {"return_url": url_for("return", self.object)}
+
+
+class ReturnView(FilingView):
+    """差戻し, with a comment on any cell that the department can change."""
+
+    object: Version
+    kind = ACTIVITY
+    template_name = "file_register/return_filing.html"
+    service = return_filing
+    form_class = ReturnForm
+    submit_label = "差戻し"
+    success_message = "所管課へ差し戻しました。"
+
+    def get_object(self) -> Version:
+        version: Version = self.find(self.kind.model.objects.all())
+        self.sheets = sheets_of([part for part in filings.parts_of(version) if part.status in HANDED_ON])
+        return version
+
+    def form_options(self) -> dict[str, Any]:
+        return {"lines": [line for sheet in self.sheets for line in sheet.lines if line.question]}
+
+    def get_back_url(self) -> str:
+        return filings.page_of(self.object)

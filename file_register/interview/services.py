@@ -14,7 +14,6 @@ from file_register.interview.facts import KEEPING, Version, carried, current, fa
 from file_register.interview.steps import QUESTIONS, is_new, kind_of, label_of
 from file_register.models import PersonalFileVersion
 from file_register.services.counting import count_today
-from history import side_effects
 from history.once import once
 from history.writing import Actor
 from organization import rules
@@ -23,6 +22,7 @@ from registry import services as activities
 from registry.coming import timeline_of
 from registry.kind_proposals import with_kinds_for
 from registry.models import Activity, ActivityStatus, ActivityVersion
+from registry.procedure import filings
 
 Facts = Mapping[str, Any]
 
@@ -49,19 +49,27 @@ def start_file(
 
 
 @transaction.atomic
-def answer_questions(version: Version, *, values: Mapping[str, Any], lock: int, actor: Actor) -> list[Version]:
-    """Save a page of a draft. Returns the files that followed their 業務. Raises what the editors' services do."""
+def answer_questions(
+    version: Version, *, values: Mapping[str, Any], lock: int, actor: Actor, followers: Sequence[Version] | None = None
+) -> list[Version]:
+    """Save answers of a draft, and return what followed it. Raises what the editors' services do.
+
+    Unless `followers` are named, a 業務 is followed by its files, and a file by nothing.
+    """
+    before = facts_of(version)
+    if "starts_on" in values:
+        _move_change(version, values["starts_on"], actor)
     if isinstance(version, PersonalFileVersion):
-        _save(version, values, lock, actor)
-        return []
-    before, used = facts_of(version), files_of([version.activity_id])
+        file = _save(version, values, lock, actor)
+        return _carry(file, before, facts_of(file), followers or [], f"{label_of(file)}の変更に伴う変更", actor)
+    if followers is None:
+        followers = [file for file in files_of([version.activity_id]) if may_change(actor, file)]
     former_start = version.started_on
     keeping = values.get("keeping", "")
     sentences = {code: one.sentence for code, one in QUESTIONS["keeping"].choices.items()}
-    if sentences.get(keeping) and values["media"] in sentences.values():
+    if sentences.get(keeping) and values.get("media", version.media) in sentences.values():
         values = {**values, "media": sentences[keeping]}
     saved = _edit_activity(version, values, lock, actor)
-    followers = [one for one in used if may_change(actor, one)]
     followed = _carry(saved, before, facts_of(saved), followers, f"業務「{saved.name}」の変更に伴う変更", actor)
     if former_start and former_start != saved.started_on:
         _move_starts(saved, former_start, actor)
@@ -99,11 +107,12 @@ def _carry(
     lead = source if isinstance(source, ActivityVersion) else None
     for follower in followers:
         if values := carried(follower, before, after):
+            if "items" in values and source.has_my_number is not None:  # the same items have the same categories
+                values |= {"has_sensitive": source.has_sensitive, "has_my_number": source.has_my_number}
             is_changed_file = isinstance(follower, PersonalFileVersion) and not is_new(follower)
             if is_changed_file and lead and lead.replaces_id and lead.persons and lead.persons == values.get("persons"):
                 del values["persons"]  # it waits as the file's `coming_count`
             drafts.append(draft := _change(follower, values, reason, lead, actor, source.starts_on))
-            side_effects.report(label_of(draft))
             if lead is None and isinstance(draft, ActivityVersion):
                 lead = draft
     for file in (one for one in [source, *drafts] if isinstance(one, PersonalFileVersion)):
@@ -161,12 +170,18 @@ def _coming_start(activity: ActivityVersion) -> PartialDate:
     return BLANK
 
 
+def _move_change(version: Version, day: date | None, actor: Actor) -> None:
+    """The changes of one filing are registered from one day."""
+    for part in filings.parts_of(version):
+        if part != version and part.replaces_id and may_change(actor, part):
+            _save(part, {"starts_on": day}, part.lock, actor)
+
+
 def _move_starts(activity: ActivityVersion, former_start: PartialDate, actor: Actor) -> None:
     for file in files_of([activity.activity_id]):
         is_drafted_with_it = is_new(file) and file.filed_with_id == activity.pk
         if is_drafted_with_it and file.held_from == former_start and may_change(actor, file):
             _save(file, {"held_from": activity.started_on}, file.lock, actor)
-            side_effects.report(label_of(file))
 
 
 def _keep(activity: ActivityVersion, keeping: str, actor: Actor) -> None:
@@ -179,7 +194,6 @@ def _keep(activity: ActivityVersion, keeping: str, actor: Actor) -> None:
     if is_searchable is False:
         for file in own:
             files.withdraw_personal_file(file, reason="検索できる形では保有しないため", actor=actor)
-            side_effects.report(f"{label_of(file)}（取下げ）")
     elif is_searchable and not used:
         name = activity.name.removesuffix("業務").removesuffix("事務").removesuffix("に関する")[:190]
         values = {"name": f"{name}ファイル", "keeping": keeping, "held_from": _coming_start(activity)}
@@ -188,4 +202,3 @@ def _keep(activity: ActivityVersion, keeping: str, actor: Actor) -> None:
         )
     elif is_searchable and own and keeping_of(own[0]) != keeping:
         _save(own[0], {"keeping": keeping}, own[0].lock, actor)
-        side_effects.report(label_of(own[0]))

@@ -1,19 +1,25 @@
 """Which pages a filing is asked, and where a draft goes on."""
 
+from collections.abc import Sequence
 from dataclasses import dataclass
 from typing import Any
 
 from django.urls import reverse
 from django.utils import timezone
 
+from common.forms import WardModelForm
+from file_register.forms import EditPersonalFileForm
 from file_register.interview.facts import Version
 from file_register.models import PersonalFileVersion
 from file_register.services.steps import required_on
+from file_register.sheet_fields import FILE_FIELDS
 from organization import modules
 from registry.custom_fields import values as custom_values
+from registry.forms import EditActivityForm
 from registry.models import ActivityStatus, ActivityVersion
 from registry.procedure import filings
 from registry.services import REQUIRED_TO_SUBMIT
+from registry.sheet_fields import ACTIVITY_FIELDS, EntryField
 from web.interview import Page, Question, read_pages, read_questions, resume_at
 
 
@@ -26,27 +32,43 @@ class Kind:
     print_route: str
     model: Any
     pages: list[Page[Question]]
+    fields: Sequence[EntryField]
+    form: type[WardModelForm]  # of a draft
 
 
 CUSTOM_PAGE = "custom"
 REPEATED = ("entry_name", "entry_start")  # for a file that skips its first page, which asks the same
 QUESTIONS = read_questions("filing", Question)
 _PAGES = read_pages("filing", QUESTIONS)
-ACTIVITY = Kind("activity", "業務", "print_activity", ActivityVersion, _PAGES["activity"])
-FILE = Kind("personal_file", "個人情報ファイル", "print_file_entry", PersonalFileVersion, _PAGES["personal_file"])
+ACTIVITY = Kind(
+    "activity", "業務", "print_activity", ActivityVersion, _PAGES["activity"], ACTIVITY_FIELDS, EditActivityForm
+)
+FILE = Kind(
+    "personal_file",
+    "個人情報ファイル",
+    "print_file_entry",
+    PersonalFileVersion,
+    _PAGES["personal_file"],
+    FILE_FIELDS,
+    EditPersonalFileForm,
+)
 
 
 def kind_of(version: Version) -> Kind:
     return ACTIVITY if isinstance(version, ActivityVersion) else FILE
 
 
+def custom_questions(version: Version) -> list[Question]:
+    fields = custom_values.fields_of(version)
+    return [Question(field.name, field.label, fields=[field.name], label=field.label) for field in fields]
+
+
 def pages_of(version: Version) -> list[Page[Question]]:
     """The municipality's custom fields are asked on a last page."""
     pages = kind_of(version).pages
-    fields = custom_values.fields_of(version)
-    if not fields:
+    questions = custom_questions(version)
+    if not questions:
         return pages
-    questions = [Question(field.name, field.label, fields=[field.name], label=field.label) for field in fields]
     return [*pages, Page(CUSTOM_PAGE, "独自項目", "つぎの項目も入力してください", questions)]
 
 

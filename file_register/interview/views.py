@@ -1,10 +1,9 @@
-"""The pages of questions, and of a change."""
+"""The pages of questions by which a new activity or file is filed."""
 
 from copy import copy
 from typing import Any
 
-from django.contrib import messages
-from django.forms import BaseForm, CheckboxSelectMultiple, HiddenInput, MultipleChoiceField
+from django.forms import BaseForm, HiddenInput
 from django.http import HttpResponse
 from django.shortcuts import redirect
 from django.urls import reverse
@@ -14,17 +13,15 @@ from django.views.decorators.http import require_safe
 from common.forms import WardModelForm
 from common.views import answer_form, go_to
 from file_register import duties
-from file_register.forms import CreatePersonalFileForm, EditPersonalFileForm, PersonalFileForm
-from file_register.impact import of_file
+from file_register.forms import CreatePersonalFileForm
 from file_register.interview import forms, services
-from file_register.interview.facts import Version, is_same, related_to
+from file_register.interview.facts import Version
+from file_register.interview.shared_answers import followers_of, sharing_note
 from file_register.interview.steps import (
     ACTIVITY,
     FILE,
-    REPEATED,
     Step,
     check_url,
-    label_of,
     pages_of,
     resume_url,
     steps_of,
@@ -35,19 +32,14 @@ from file_register.services import create_personal_file
 from organization import modules, rules
 from organization.http import SignedInRequest
 from organization.models import Department, Role
-from registry import impact_paper
-from registry.forms import ActivityForm, CreateActivityForm, EditActivityForm
-from registry.impact_subjects import of_activity
-from registry.models import ActivityStatus, ActivityVersion
-from registry.plans.menu import change_menu
+from registry.duplicates import near_duplicates
+from registry.forms import CreateActivityForm
 from registry.procedure import filings
-from registry.procedure.forms import add_start
 from registry.services import create_activity
 from web import menu_counts
 from web.base import PageMixin
 from web.editing import ServiceFormView
-from web.forms import text_box
-from web.interview import Block, find_page, goes_on, next_url, paused
+from web.interview import Block, Question, find_page, goes_on, next_url, paused
 
 
 class QuestionsView(ServiceFormView):
@@ -66,6 +58,13 @@ class QuestionsView(ServiceFormView):
     @property
     def is_strict(self) -> bool:
         return not self.is_released and goes_on(self.request)
+
+    def sharing_note(self, question: Question) -> str:
+        """Return the line that names the other sheets which the answer fills."""
+        return ""
+
+    def noted_blocks(self) -> list[tuple[Block, str]]:
+        return [(block, self.sharing_note(block.question)) for block in self.blocks]
 
 
 class CreateActivityView(QuestionsView):
@@ -130,6 +129,9 @@ class VersionView(QuestionsView):
 
     object: Version
 
+    def get_form_class(self) -> type[BaseForm]:
+        return self.kind.form
+
     def form_options(self) -> dict[str, Any]:
         return {"instance": copy(self.object)}
 
@@ -138,7 +140,7 @@ class VersionView(QuestionsView):
 
 
 class AnswerView(VersionView):
-    """One page of a draft. Opened from 回答の確認 (`checking`), it leads back there."""
+    """One page of a draft. With `?checking`, as released links have it, it leads back to 回答の確認."""
 
     service = services.answer_questions
 
@@ -146,9 +148,6 @@ class AnswerView(VersionView):
         version: Version = self.find(self.kind.model.objects.filter(ends_on=None))
         self.step = Step(version, find_page(pages_of(version), self.kwargs["slug"]))
         return version
-
-    def get_form_class(self) -> type[BaseForm]:
-        return EditActivityForm if self.kind is ACTIVITY else EditPersonalFileForm
 
     def get_form(self, form_class: type[WardModelForm] | None = None) -> WardModelForm:
         form: WardModelForm = super().get_form(form_class)
@@ -169,7 +168,13 @@ class AnswerView(VersionView):
         decision = None
         if isinstance(self.object, PersonalFileVersion) and self.step.page.slug == "entry":
             decision = duties.judged(duties.as_filed(self.object, self.today), day=self.today)[0]
-        return {"steps": steps_of(self.object), "current": self.step, "decision": decision}
+        context = {"steps": steps_of(self.object), "current": self.step, "decision": decision}
+        # The name is known from the first page on.
+        return context | {"duplicates": near_duplicates([self.object]) if self.step.page == self.kind.pages[1] else []}
+
+    def sharing_note(self, question: Question) -> str:
+        followers = followers_of(self.object, question, self.user) if self.kind is ACTIVITY else []
+        return sharing_note(self.object, question, followers)
 
 
 class ResumeView(PageMixin, View):
@@ -185,78 +190,8 @@ class ResumeView(PageMixin, View):
 
 @require_safe
 def choose_change(request: SignedInRequest) -> HttpResponse:
-    """変更する, from the home. With JavaScript the chosen one's questions appear in place."""
+    """変更する, from the home. With JavaScript the chosen one's sheet appears in place."""
     form = forms.SubjectForm(request.GET or None, request.user)
     if form.is_valid():
         return redirect(form.cleaned_data["subject"])
     return answer_form(request, "file_register/choose_change.html", {"form": form}, invalid=form.is_bound)
-
-
-class ChangeView(VersionView):
-    """変更する: every question folded under its present answer, and what is to change with it."""
-
-    template_name = "file_register/change.html"
-    service = services.change_filing
-
-    def get_object(self) -> Version:
-        version: Version = self.find(self.kind.model.objects.all())
-        related = related_to(version)
-        visible = (one for one in related if rules.may_on(self.user, f"view_{one._meta.model_name}", one))
-        self.related = {one: services.may_change(self.user, one) for one in visible}
-        return version
-
-    def get_form_class(self) -> type[BaseForm]:
-        return ActivityForm if self.kind is ACTIVITY else PersonalFileForm
-
-    def get_form(self, form_class: type[WardModelForm] | None = None) -> WardModelForm:
-        form: WardModelForm = super().get_form(form_class)
-        pages = pages_of(self.object)
-        asked = [question for page in pages for question in page.questions if question.key not in REPEATED]
-        self.blocks = forms.ask(form, self.object, [] if self.is_released else asked)
-        forms.narrow(form, self.blocks)
-        choices = [(url_for("edit", one), label_of(one)) for one, is_open in self.related.items() if is_open]
-        if choices:
-            # Two files of one activity often have the same words, and yet hold different data.
-            siblings = {url_for("edit", other) for other in self.related if isinstance(other, self.kind.model)}
-            form.fields["followers"] = MultipleChoiceField(
-                label="併せて変更するもの",
-                choices=choices,
-                initial=[key for key, _ in choices if key not in siblings],
-                required=False,
-                widget=CheckboxSelectMultiple({"class": "boxes-v"}),
-                help_text="変更する項目の内容が同じ場合に限り、併せて変更します。つぎの画面で確認できます。",
-            )
-        add_start(form, self.object)
-        form.fields["reason"] = text_box("変更の理由", 2)
-        return form
-
-    def perform(self, form: BaseForm) -> Version:
-        given = form.cleaned_data
-        names = [field.name for one in self.blocks for field in one.all_fields]
-        before = forms.answers_of(self.object, names)
-        values = {name: given[name] for name in names if not is_same(given[name], before[name])}
-        followers = [one for one in self.related if url_for("edit", one) in given.get("followers", [])]
-        draft, followed = self.call_service(
-            values=values, followers=followers, reason=given["reason"], starts_on=given.get("starts_on")
-        )
-        drafts = [one for one in [draft, *followed] if one.status == ActivityStatus.DRAFT] or [draft]
-        together = filings.parts_of(drafts[0])
-        if apart := "、".join(label_of(one) for one in drafts if one not in together):
-            messages.warning(self.request, f"{apart}の変更は、別の手続です。ホームの要対応から提出してください。")
-        return drafts[0]
-
-    def get_next_url(self, result: Version) -> str:
-        if result.status != ActivityStatus.DRAFT:
-            messages.success(self.request, "本人の数を登録しました。")
-            return self.get_back_url()
-        return url_for("edit", result) if self.is_released else check_url(result)
-
-    def page_context(self, form: BaseForm) -> dict[str, Any]:
-        version = self.object
-        if isinstance(version, ActivityVersion):
-            touched = of_activity(version.activity, version.name)
-        else:
-            touched = of_file(version.file, version.name, self.today)
-        closed = [label_of(one) for one, is_open in self.related.items() if not is_open]
-        others = change_menu(self.user, filings.register_of(version).line(version), self.today, is_busy=False).options
-        return {"impact": impact_paper.notice_for(self.user, touched, self.today), "closed": closed, "others": others}

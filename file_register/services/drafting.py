@@ -87,6 +87,7 @@ def edit_personal_file(
     if version.ends_on:
         raise AsksForEnd
     filings.register_of(version).ask_for_day(version, values.get("starts_on", version.starts_on))
+    version.has_my_number = values.get("has_my_number", version.has_my_number)
     if activities is not None:
         activities, lead = list(activities), version.filed_with
         stays = lead is not None and (lead.activity in activities or lead.ends_on is not None)

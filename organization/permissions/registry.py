@@ -23,6 +23,7 @@ _WITHDRAW = {
     Role.OFFICE: ward(SUBMITTED),
     Role.SYSTEM: ward(DRAFT, AWAITING_HEAD, SUBMITTED),
 }
+_ANSWER = {Role.CLERK: own(DRAFT), Role.HEAD: own(DRAFT), Role.OFFICE: ward(DRAFT)}
 _APPROVE = {Role.HEAD: own(AWAITING_HEAD), Role.SYSTEM: ward(AWAITING_HEAD)}
 _RETURN = {Role.HEAD: own(AWAITING_HEAD), Role.OFFICE: ward(SUBMITTED)}
 _REQUEST_END = {Role.CLERK: own("registered"), Role.HEAD: own("registered")}
@@ -69,6 +70,8 @@ REGISTRY = {
         {Role.CLERK: own(DRAFT), Role.HEAD: own(DRAFT), Role.OFFICE: ward(DRAFT)},
         only=EDITS,
     ),
+    "edit_cell_of_activity": Rule("業務登録票の欄の変更", _ANSWER, only=EDITS),
+    "reply_on_activity": Rule("業務登録のコメントへの回答", _ANSWER, only=EDITS),
     "resume_activity": Rule("業務登録の入力の再開", _SEE_ACTIVITY),
     "choose_change": page("変更する業務・ファイルの選択", *DEPARTMENT, Role.OFFICE),
     "edit_collecting_forms": Rule(
@@ -179,6 +182,8 @@ FILES = {
     "create_personal_file": Rule("個人情報ファイルの起案", _COUNT_FILE, reverse="withdraw_personal_file"),
     "edit_personal_file": Rule("個人情報ファイルの編集", _DRAFT_FILE, only=EDITS),
     "answer_personal_file": Rule("個人情報ファイルの質問への回答", _DRAFT_FILE, only=EDITS),
+    "edit_cell_of_personal_file": Rule("単票の欄の変更", _ANSWER, only=EDITS),
+    "reply_on_personal_file": Rule("個人情報ファイルのコメントへの回答", _ANSWER, only=EDITS),
     "resume_personal_file": Rule("個人情報ファイルの入力の再開", _SEE_ACTIVITY),
     "submit_personal_file": Rule("個人情報ファイルの提出", _DRAFT_FILE, reverse="return_personal_file"),
     "approve_personal_file": Rule("個人情報ファイルの課長承認", _APPROVE, reverse="return_personal_file"),

@@ -50,6 +50,8 @@ class FiledVersion(VersionModel):
     ends_on = models.DateField("廃止の希望日", null=True, blank=True, editable=False)
     end_reason = models.TextField("廃止を申請する理由", blank=True, default="", editable=False)
     starts_on = models.DateField("変更の希望日", null=True, blank=True, editable=False)
+    # Asked for the reviewers when this version changes the items. No sheet prints it, and no later version copies it.
+    has_my_number = models.BooleanField("特定個人情報", null=True, blank=True, editable=False)
     # That one had not begun, and is kept as it was registered, without a period (registry.coming).
     supersedes = models.ForeignKey(
         "self", models.PROTECT, null=True, blank=True, editable=False, related_name="+", verbose_name="置き換えた版"

@@ -25,11 +25,16 @@ class Button(NamedTuple):
     look: str = "btn-n"
     icon: str = "pen"
     url: str = ""
+    route: str = ""  # where it is not the action's own
 
 
 def buttons_to(pk: int, steps: Mapping[str, Button], allowed: Collection[str]) -> list[Button]:
     """Those of `steps`, by action, that are `allowed`, each leading to its page for the row `pk`."""
-    return [one._replace(url=reverse(action, args=[pk])) for action, one in steps.items() if action in allowed]
+    return [
+        button._replace(url=reverse(button.route or action, args=[pk]))
+        for action, button in steps.items()
+        if action in allowed
+    ]
 
 
 def in_sight(versions: QuerySet, user: User) -> QuerySet:

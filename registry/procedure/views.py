@@ -89,15 +89,6 @@ def handed_on_message(user: User, version: Any) -> str:
     return "" if works_alone(user) else localize("情報公開課へ提出しました。")
 
 
-class ReturnView(FilingView):
-    service = filings.send_back
-    form_class = ReasonForm
-    submit_label = "差戻し"
-    explanation = "理由を付して、所管課の担当者に差し戻します。"
-    success_message = "所管課へ差し戻しました。"
-    is_destructive = True
-
-
 class WithdrawView(FilingView):
     service = filings.withdraw
     form_class = ReasonForm

@@ -8,7 +8,7 @@ from django.urls import reverse
 from django.utils import timezone
 from lxml import html
 
-from file_register.interview.steps import QUESTIONS, kind_of
+from file_register.interview.steps import ACTIVITY, FILE, kind_of, url_for
 from file_register.models import PersonalFileVersion
 from file_register.services import count_personal_file
 from history.writing import SYSTEM
@@ -34,6 +34,7 @@ PURPOSE = {"name": "補聴器の助成に関する業務", "purpose": "助成の
 ITEMS = {"subjects": "申請者", "items": "氏名、聴力", "has_sensitive": "True", "collected_from": ["person"]}
 KEEPING = {"keeping": "both", "persons": "12,000人"}
 ENTRY = {"request_office": "総務課", "has_ordinance_sensitive": "False"}
+CATEGORIES = {"has_sensitive": "False", "has_my_number": "False"}
 
 
 @pytest.fixture
@@ -42,7 +43,13 @@ def clerk(department, sign_in):
 
 
 def followed(client, response):
-    return followed(client, client.get(response["Location"])) if response.status_code == 303 else response
+    """Return the page where the redirects end, with the last of them as its `location`."""
+    location = ""
+    while response.status_code == 303:
+        location = response["Location"]
+        response = client.get(location)
+    response.location = location
+    return response
 
 
 def send(client, page, **typed):
@@ -69,6 +76,10 @@ def open_page(client, route, version, *args):
     return client.get(reverse(route, args=[version.pk, *args]))
 
 
+def change(client, version, cell):
+    return client.get(url_for("revise", version), {"cell": cell})
+
+
 def test_the_file_is_drafted_from_the_answers_and_goes_with_its_activity(clerk):
     page = answer(clerk, PURPOSE, ITEMS, KEEPING)
     assert page.context["decision"].outcome == "required"
@@ -86,7 +97,9 @@ def test_the_file_is_drafted_from_the_answers_and_goes_with_its_activity(clerk):
 def test_an_answer_that_is_changed_reaches_the_drafted_file_unless_that_says_otherwise(clerk):
     send(clerk, answer(clerk, PURPOSE, ITEMS, KEEPING), **ENTRY, items="氏名")
     activity = ActivityVersion.objects.get()
-    send(clerk, open_page(clerk, "answer_activity", activity, "items"), subjects="受給者", items="氏名、住所")
+    page = open_page(clerk, "answer_activity", activity, "items")
+    assert ("「記録範囲」にも反映します" in page.text, "「記録項目」にも反映します" in page.text) == (True, False)
+    assert "保存に伴い" not in send(clerk, page, subjects="受給者", items="氏名、住所").text
     page = send(clerk, open_page(clerk, "answer_activity", activity, "keeping"), persons="900人", keeping="manual")
     file = PersonalFileVersion.objects.get()
     assert (file.scope, file.items, file.kind, file.file.counts.get().text) == ("受給者", "氏名", "manual", "900人")
@@ -97,16 +110,17 @@ def test_an_answer_that_is_changed_reaches_the_drafted_file_unless_that_says_oth
 
 def test_the_kinds_are_proposed_from_the_items_and_can_be_changed(clerk):
     page = answer(clerk, PURPOSE, ITEMS | {"items": "氏名、病歴"})
-    assert "候補として、「戸籍等事項」「心身健康」を選択しています" in page.text
+    assert "保存に伴い" not in page.text
     page = send(clerk, page, **KEEPING | {"keeping": "none"})
-    assert "戸籍等事項、心身健康（記録項目からの候補のとおり）" in page.text
+    assert "記録項目からの候補のとおり" in page.text
     activity = ActivityVersion.objects.get()
+    assert activity.item_kinds == ["family_register", "health"]
     send(clerk, open_page(clerk, "answer_activity", activity, "items"), item_kinds=["health", "other"])
     assert ActivityVersion.objects.get().item_kinds == ["health", "other"]
 
 
 def test_an_item_that_a_change_of_the_file_adds_brings_its_kind_to_the_activity(clerk, registered):
-    page = send(clerk, open_page(clerk, "revise_personal_file", registered[1]), items="氏名、病歴", reason="追加のため")
+    page = send(clerk, change(clerk, registered[1], "items"), items="氏名、病歴", reason="追加のため", **CATEGORIES)
     assert page.context["lead"].item_kinds == ["family_register", "health", "living"]
 
 
@@ -161,15 +175,17 @@ def test_a_file_alone_takes_what_its_activity_says(clerk, department):
 @pytest.fixture
 def registered(department):
     """A 業務, two files with its items, and one with other items."""
-    activity = registered_activity(department, items="氏名\n住所")
+    activity = registered_activity(department, items="氏名\n住所", has_sensitive=False)
     texts = {"甲": "氏名\n住所", "乙": "氏名\n住所", "丙": "氏名"}
-    used = {"activities": [activity.activity]}
+    used = {"activities": [activity.activity], "has_sensitive": False}
     return activity, *(registered_file(department, name=name, items=items, **used) for name, items in texts.items())
 
 
-@pytest.mark.parametrize(("route", "at", "count"), [("revise_activity", 0, 3), ("revise_personal_file", 1, 2)])
-def test_a_change_is_carried_between_an_activity_and_its_files_but_to_no_sibling(clerk, registered, route, at, count):
-    page = send(clerk, open_page(clerk, route, registered[at]), items="氏名、電話番号", reason="項目の追加")
+@pytest.mark.parametrize(("at", "count"), [(0, 3), (1, 2)])
+def test_a_change_is_carried_between_an_activity_and_its_files_but_to_no_sibling(clerk, registered, at, count):
+    page = send(
+        clerk, change(clerk, registered[at], "items"), items="氏名、電話番号", reason="項目の追加", **CATEGORIES
+    )
     parts = page.context["filing"]
     assert [one["version"].replaces for one in parts] == list(registered[:count])
     assert [[one.after for one in part["differences"]] for part in parts] == [["氏名、電話番号"]] * count
@@ -185,32 +201,32 @@ def test_a_change_is_carried_between_an_activity_and_its_files_but_to_no_sibling
 def test_a_follower_that_does_not_travel_with_the_change_is_named_as_still_to_be_submitted(clerk, department):
     used = {"activities": [registered_activity(department).activity], "items": "氏名"}
     first, _ = (registered_file(department, name=name, **used) for name in "甲乙")
-    page = open_page(clerk, "revise_personal_file", first)
+    page = change(clerk, first, "items")
     offered = [key for key, _ in page.context["form"].fields["followers"].choices]
-    page = send(clerk, page, items="氏名、電話番号", reason="項目の追加", followers=offered)
+    page = send(clerk, page, items="氏名、電話番号", reason="項目の追加", **CATEGORIES, followers=offered)
     assert len(page.context["filing"]) == 1
     assert "個人情報ファイル「乙」の変更は、別の手続です。" in page.text
 
 
 def test_a_file_that_is_unticked_stays_as_it_is(clerk, registered):
-    page = open_page(clerk, "revise_activity", registered[0])
+    page = change(clerk, registered[0], "items")
     second = page.context["form"].fields["followers"].choices[1][0]
-    page = send(clerk, page, items="氏名、電話番号", reason="項目の追加", followers=[second])
+    page = send(clerk, page, items="氏名、電話番号", reason="項目の追加", **CATEGORIES, followers=[second])
     assert [one["version"].name for one in page.context["filing"][1:]] == ["乙"]
 
 
 def test_a_count_alone_needs_no_change(clerk, registered):
     file = registered[3]
-    send(clerk, open_page(clerk, "revise_personal_file", file), persons="1,500人", reason="数え直し")
+    send(clerk, change(clerk, file, "persons"), persons="1,500人", reason="数え直し")
     assert (file.file.versions.count(), file.file.counts.get().lowest) == (1, 1500)
 
 
-@pytest.mark.parametrize(("route", "at"), [("revise_activity", 0), ("revise_personal_file", 1)])
-def test_a_count_that_changes_with_the_activity_waits_for_its_registration(clerk, department, route, at):
+@pytest.mark.parametrize("at", [0, 1])
+def test_a_count_that_changes_with_the_activity_waits_for_its_registration(clerk, department, at):
     today, activity = timezone.localdate(), registered_activity(department, persons="12,000人")
     file = registered_file(department, activities=[activity.activity])
     count_personal_file(file.file, counted_on=today, text="12,000人", actor=SYSTEM)
-    page = send(clerk, open_page(clerk, route, (activity, file)[at]), persons="800人", reason="縮小")
+    page = send(clerk, change(clerk, (activity, file)[at], "persons"), persons="800人", reason="縮小")
     lead, part = page.context["filing"]
     assert [(one.before, one.after) for one in part["differences"]] == [("12,000人", "800人")]
     assert part["decision"].outcome == "not_required"
@@ -225,7 +241,11 @@ def test_a_change_keeps_the_answer_on_files_and_leads_to_an_end(clerk, registere
     registered[0].store_as(SYSTEM, action="edit_activity", is_searchable=True)
     page = open_page(clerk, "revise_activity", registered[0])
     assert reverse("request_activity_abolition", args=[registered[0].pk]) in page.text
-    assert send(clerk, page, purpose="別の目的", reason="見直し").context["lead"].is_searchable
+    assert (
+        send(clerk, change(clerk, registered[0], "purpose"), purpose="別の目的", reason="見直し")
+        .context["lead"]
+        .is_searchable
+    )
 
 
 def test_an_end_names_its_files_and_is_not_called_withdrawn_once_granted(clerk, department, registered):
@@ -256,16 +276,16 @@ def test_the_home_leads_to_a_change_of_a_file_without_the_register_of_activities
 
 
 def test_the_home_offers_what_has_no_change_under_way(clerk, registered):
-    send(clerk, open_page(clerk, "revise_activity", registered[0]), items="氏名、電話番号", reason="項目の追加")
+    send(clerk, change(clerk, registered[0], "items"), items="氏名、電話番号", reason="項目の追加", **CATEGORIES)
     offered = dict(clerk.get(reverse("choose_change")).context["form"].fields["subject"].choices)
     assert (offered["業務"], [name for _, name in offered["個人情報ファイル"]]) == ([], ["丙"])
 
 
-def test_every_question_shows_its_fields_on_every_page_that_asks_it(clerk, department, registered):
+def test_every_question_shows_its_fields_on_every_page_that_asks_it(clerk, department):
     pages = [answer(clerk, PURPOSE, ITEMS, KEEPING)]
-    for draft, standing in zip((activity_draft(department), file_draft(department)), registered[:2], strict=True):
+    for draft in (activity_draft(department), file_draft(department)):
         kind = kind_of(draft)
-        pages += [clerk.get(reverse(f"create_{kind.code}")), open_page(clerk, f"revise_{kind.code}", standing)]
+        pages += [clerk.get(reverse(f"create_{kind.code}"))]
         pages += [open_page(clerk, f"answer_{kind.code}", draft, page.slug) for page in kind.pages]
     asked = set()
     for page in pages:
@@ -278,7 +298,7 @@ def test_every_question_shows_its_fields_on_every_page_that_asks_it(clerk, depar
                 expected = {"activities"}  # a stored file has its list of 業務 in place of the choice of one
             assert shown == expected, (page.request["PATH_INFO"], question.key)
             asked.add(question.key)
-    assert asked == set(QUESTIONS)
+    assert asked == {question.key for page in [*ACTIVITY.pages, *FILE.pages] for question in page.questions}
 
 
 def test_the_first_page_of_a_file_stores_since_when_it_is_held(clerk):

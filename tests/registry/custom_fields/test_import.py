@@ -88,7 +88,13 @@ def test_a_towns_register_comes_back_without_a_difference(office):
     assert (texts(second), texts(third)) == (["10年", "溶解", ""], ["10年", "", "見本要綱"])
 
     period = CustomField.objects.get(label="保存期間")
-    send(office, reverse("revise_activity", args=[first.pk]), starts_on=later, reason="改正", **{period.name: "c2"})
+    send(
+        office,
+        reverse("revise_activity", args=[first.pk], query={"cell": period.name}),
+        starts_on=later,
+        reason="改正",
+        **{period.name: "c2"},
+    )
     change = filings.register(filings.submit(first.replaced_by.get(), actor=SYSTEM), on=later, actor=SYSTEM)
     printed = fold(text_of(office.get(reverse("print_activity", args=[change.pk])).getvalue()))
     assert "保存期間10年廃棄方法裁断、溶解" in printed.replace(fold("（庁内用）"), "")

@@ -1,0 +1,204 @@
+"""The pages behind a cell's 変更: of a draft, and of an entry in force, whose change they begin."""
+
+from typing import Any
+
+from django.contrib import messages
+from django.forms import BaseForm
+from django.shortcuts import get_object_or_404
+
+from common.forms import WardModelForm
+from file_register.forms import PersonalFileForm
+from file_register.impact import of_file
+from file_register.interview import cell_forms, cells, forms, services
+from file_register.interview.comment_services import reply_to_comment
+from file_register.interview.facts import Version
+from file_register.interview.shared_answers import visible_relatives
+from file_register.interview.steps import ACTIVITY, FILE, REPEATED, check_url, label_of, pages_of, steps_of, url_for
+from file_register.interview.views import VersionView
+from history.errors import DomainError
+from registry import impact_paper
+from registry.forms import ActivityForm
+from registry.impact_subjects import of_activity
+from registry.models import UNDECIDED, ActivityStatus, ActivityVersion
+from registry.plans.menu import change_menu
+from registry.procedure import filings
+from registry.procedure.forms import add_start
+from web.editing import ServiceFormView
+from web.forms import text_box
+from web.interview import resume_at
+
+CELL_PAGE = "file_register/cell_question.html"
+
+
+class EditCellView(VersionView):
+    """The question of one cell of a draft, under its comment."""
+
+    template_name = CELL_PAGE
+    service = services.answer_questions
+
+    def get_object(self) -> Version:
+        version: Version = self.find(self.kind.model.objects.filter(ends_on=None))
+        self.key = self.kwargs["cell"]
+        self.question = cells.find_question(version, self.key)
+        return version
+
+    def get_form(self, form_class: type[WardModelForm] | None = None) -> WardModelForm:
+        form: WardModelForm = super().get_form(form_class)
+        self.editor = cell_forms.CellEditor(form, self.object, self.question, self.user)
+        self.blocks = self.editor.blocks
+        return form
+
+    def perform(self, form: BaseForm) -> None:
+        given = form.cleaned_data
+        followed = self.call_service(values=given, lock=given["lock"], followers=self.editor.followers)
+        self.object.refresh_from_db()  # a file may now go with its activity
+        _warn_of_separate_drafts(self, [self.object, *followed])
+
+    def get_back_url(self) -> str:
+        return cells.cell_url(self.object, self.key)
+
+    def get_next_url(self, result: None) -> str:
+        """On the way back lie the questions of a file that the answer has called for."""
+        if self.key != "keeping":
+            return self.get_back_url()
+        return resume_at([step for step in steps_of(self.object) if step.kind is FILE], self.get_back_url)
+
+    def page_context(self, form: BaseForm) -> dict[str, Any]:
+        comment = self.object.comments.filter(cell=self.key).first()
+        line = cells.AnswerLine(self.object, self.key, self.question.label, self.question, comment)
+        return {"editor": self.editor, "line": line, "label": line.label}
+
+
+class ReplyView(ServiceFormView):
+    """The sheet posts here. The page itself is seen when a reply is refused."""
+
+    object: Version
+    kind = ACTIVITY
+    form_class = cell_forms.ReplyForm
+    service = reply_to_comment
+    heading = "修正せずに回答"
+    submit_label = "回答を保存"
+    success_message = ""
+
+    def get_object(self) -> Version:
+        version: Version = self.find(self.kind.model.objects.all())
+        self.comment = get_object_or_404(version.comments.all(), cell=self.kwargs["cell"])
+        return version
+
+    def get_explanation(self) -> str:
+        return f"{self.comment.label}へのコメント：{self.comment.text}"
+
+    def get_breadcrumbs(self) -> list[str]:
+        return [self.object.name, self.get_back_url()]
+
+    def get_back_url(self) -> str:
+        return cells.cell_url(self.object, self.comment.cell)
+
+    def perform(self, form: BaseForm) -> None:
+        self.call_service(cell=self.comment.cell, reply=form.cleaned_data["reply"])
+
+
+class ChangeView(VersionView):
+    """変更する: the sheet in force, and with `?cell=` that cell's question, the day and the reason.
+
+    A POST that names no cell is a released one, with all answers or with the reason alone.
+    """
+
+    service = services.change_filing
+    submit_label = "次へ"
+    editor: cell_forms.CellEditor | None = None
+
+    def get_object(self) -> Version:
+        version: Version = self.find(self.kind.model.objects.all())
+        self.key = self.request.GET.get("cell", "")
+        self.question = cells.find_question(version, self.key) if self.key else None
+        self.shows_sheet = not self.key and self.request.method != "POST"
+        return version
+
+    def get_template_names(self) -> list[str]:
+        return ["file_register/change.html" if self.shows_sheet else CELL_PAGE]
+
+    def get_form_class(self) -> type[BaseForm]:
+        return ActivityForm if self.kind is ACTIVITY else PersonalFileForm
+
+    def get_form(self, form_class: type[WardModelForm] | None = None) -> WardModelForm:
+        form: WardModelForm = super().get_form(form_class)
+        if self.question:
+            self.editor = cell_forms.CellEditor(form, self.object, self.question, self.user)
+            self.blocks = self.editor.blocks
+            self.offered = self.editor.offered
+        elif not self.shows_sheet:
+            self._ask_as_released(form)
+        add_start(form, self.object)
+        form.fields["reason"] = text_box("変更の理由", 2)
+        return form
+
+    def _ask_as_released(self, form: WardModelForm) -> None:
+        pages = [] if self.is_released else pages_of(self.object)
+        asked = [question for page in pages for question in page.questions if question.key not in REPEATED]
+        self.blocks = forms.ask(form, self.object, asked)
+        forms.narrow(form, self.blocks)
+        relatives = visible_relatives(self.object, self.user)
+        self.offered = {other: label_of(other) for other in relatives if services.may_change(self.user, other)}
+        if self.offered:
+            form.fields["followers"] = cell_forms.followers_field(self.offered, [])
+
+    def _changes(self, form: BaseForm) -> dict[str, object]:
+        if not self.editor:
+            return cell_forms.changed_values(form, self.object, self.blocks)
+        values = self.editor.changes()
+        if self.key != "forms" and values.keys() <= {"has_my_number"}:
+            raise DomainError("現在の内容と同じです。変更後の内容を入力してください。")
+        return values
+
+    def perform(self, form: BaseForm) -> Version:
+        draft: Version
+        draft, followed = self.call_service(
+            values=self._changes(form),
+            followers=cell_forms.ticked_followers(form, list(self.offered)),
+            reason=form.cleaned_data["reason"],
+            starts_on=form.cleaned_data.get("starts_on"),
+        )
+        drafts = [version for version in [draft, *followed] if version.status == ActivityStatus.DRAFT] or [draft]
+        _warn_of_separate_drafts(self, drafts)
+        return drafts[0]
+
+    def get_back_url(self) -> str:
+        return cells.cell_url(self.object, self.key) if self.key else super().get_back_url()
+
+    def get_next_url(self, result: Version) -> str:
+        if result.status != ActivityStatus.DRAFT:
+            messages.success(self.request, "本人の数を登録しました。")
+            return filings.page_of(result)
+        if self.key == "forms":
+            return cells.forms_url(result)
+        if self.key:
+            return cells.cell_url(result, self.key)
+        return url_for("edit", result) if self.is_released else check_url(result)
+
+    def page_context(self, form: BaseForm) -> dict[str, Any]:
+        if not self.shows_sheet:
+            return {"editor": self.editor, "label": self.question.label if self.question else "登録内容"}
+        version = self.object
+        if isinstance(version, ActivityVersion):
+            touched = of_activity(version.activity, version.name)
+        else:
+            touched = of_file(version.file, version.name, self.today)
+        register = filings.register_of(version)
+        is_busy = register.versions(version).filter(status__in=UNDECIDED).exists()
+        menu = change_menu(self.user, register.line(version), self.today, is_busy=is_busy)
+        return {
+            "shown": cells.AnswerSheet(version),
+            "may_edit": not is_busy,
+            "impact": impact_paper.notice_for(self.user, touched, self.today),
+            "others": [option for option in menu.options if option.url != self.request.path],
+        }
+
+
+def _warn_of_separate_drafts(view: VersionView, versions: list[Version]) -> None:
+    together = filings.parts_of(versions[0])
+    apart = [label_of(other) for other in versions if other.status == ActivityStatus.DRAFT and other not in together]
+    if apart:
+        messages.warning(
+            view.request, f"{'、'.join(apart)}の変更は、別の手続です。ホームの要対応から提出してください。"
+        )

@@ -1,0 +1,220 @@
+"""An activity and a file are checked, corrected and changed on their sheets."""
+
+from datetime import timedelta
+
+import pytest
+from django.urls import reverse
+from django.utils import timezone
+from lxml import html
+
+from file_register.interview.cells import AnswerSheet, tab_of
+from file_register.interview.steps import QUESTIONS, kind_of, url_for
+from file_register.kinds import EXCLUSIONS
+from history.writing import SYSTEM
+from organization.models import Role
+from registry import links
+from registry.procedure import filings
+from tests.file_register.factories import file_draft, registered_file
+from tests.file_register.test_interview import CATEGORIES, change, followed, send
+from tests.organization.factories import person
+from tests.registry.custom_fields.factories import browser, custom_field
+from tests.registry.factories import activity_draft, registered_activity
+from tests.writes import nothing_written, rolled_back
+
+pytestmark = pytest.mark.usefixtures("layouts")
+
+# Columns that no sheet prints and no question asks.
+OF_THE_PROCEDURE = {
+    "id", "lock", "activity", "file", "department", "status", "replaces", "supersedes", "filed_with", "valid_from",
+    "valid_to", "registered_on", "ends_on", "end_reason", "abolition_reason", "return_reason", "source_note", "moved",
+    "is_migrated", "is_published_copy", "persons_lowest", "persons_highest", "custom_values",
+}  # fmt: skip
+# Another answer, by cell. Every other cell takes a text.
+ANSWERS = {
+    "number": {"number_as_printed": "0909-09"},
+    "persons": {"persons": "77人"},
+    "item_kinds": {"item_kinds": ["other"]},
+    "items": {"items": "別の項目", **CATEGORIES},
+    "collected_from": {"collection_note": "別の収集先"},
+    "forms": {"form-0-name": "別の申請書"},
+    "sensitive": {"has_sensitive": "True"},
+    "deceased": {"has_deceased": "True"},
+    "started_on": {"started_on": "H20.4.1"},
+    "ordinance_sensitive": {"has_ordinance_sensitive": "True"},
+    "kind": {"keeping": "manual"},
+    "twin": {"keeping": "both"},
+    "invites_proposals": {"invites_proposals": "on"},
+    "keeping": {"keeping": "none"},
+    "business": {"activities": "別の業務"},
+    "file_start": {"held_from": "H20.4.1"},
+    "exclusions": {"exclusions": [next(iter(EXCLUSIONS))]},
+    "withholding": {"is_withheld": "on", "withholding_reason": "支障があるため"},
+}
+DRAFTS = pytest.mark.parametrize("make", [activity_draft, file_draft])
+
+
+@pytest.fixture
+def clerk(department):
+    return browser(person(Role.CLERK, department))
+
+
+@pytest.fixture
+def office(db):
+    return browser(person(Role.OFFICE))
+
+
+@pytest.fixture
+def own_fields(db):
+    return [custom_field(register) for register in ("activity", "file")]
+
+
+def another_answer(key):
+    return ANSWERS.get(key, {key: "別の内容"})
+
+
+def element(page, key):
+    return html.fromstring(page.text).get_element_by_id(f"cell-{key}")
+
+
+def main_button(page):
+    (button,) = html.fromstring(page.text).find_class("btn-p")
+    return button.text_content()
+
+
+def returned(office, version, **comments):
+    filings.submit(version, actor=SYSTEM)
+    typed = {f"comment-{tab_of(version)}-{key}": text for key, text in comments.items()}
+    assert office.post(url_for("return", version), typed).status_code == 303
+
+
+@DRAFTS
+def test_every_field_and_every_cell_is_declared(department, make):
+    draft = make(department)
+    kind = kind_of(draft)
+    columns = {field.name for field in draft._meta.concrete_fields}
+    assert columns - OF_THE_PROCEDURE - {field.name for field in kind.fields} == set()
+    printed = {line.key for line in AnswerSheet(draft).lines} - set(links.BOXES)
+    assert printed == {field.cell for field in kind.fields if field.cell}
+    for field in kind.fields:
+        if field.name in filings.register_of(draft).editable and field.question != "keeping":
+            assert field.name in QUESTIONS[field.question].fields
+
+
+@pytest.mark.parametrize("make", [activity_draft, file_draft, registered_activity, registered_file])
+def test_each_cell_leads_to_its_question_and_back(clerk, department, own_fields, make):
+    registered_activity(department, name="別の業務", number_as_printed="0808-08")
+    version = make(department, has_sensitive=False)
+    with nothing_written():
+        sheet = clerk.get(url_for("revise" if version.valid_from else "submit", version))
+    shown = sheet.context["shown"]
+    lines = [line for line in [*shown.lines, *shown.unprinted] if line.question]
+    assert {field.name for field in own_fields} & {line.key for line in lines}
+    for line in lines:
+        if version.valid_from and line.key == "persons" and not line.cell:
+            continue  # a file's count is no 変更
+        with rolled_back():
+            with nothing_written():
+                page = clerk.get(element(sheet, line.key).xpath(".//a/@href")[0])
+            if version.valid_from and line.key == "forms":
+                page = send(clerk, page, reason="見直し")
+            page = send(clerk, page, reason="見直し", **another_answer(line.key))
+            assert page.location.endswith(f"#cell-{line.key}"), (line.key, page.context["form"].errors)
+            after = page.context["shown"]
+            texts = {other.key: other.text for other in [*after.lines, *after.unprinted]}
+            changed = {other.key for other in lines if texts[other.key] != other.text}
+            assert line.key in changed
+            assert changed <= {line.key, "kind", "twin"}
+
+
+@DRAFTS
+def test_each_comment_is_answered_from_its_cell(clerk, office, department, own_fields, make):
+    version = filings.submit(make(department, has_sensitive=False), actor=SYSTEM)
+    form = office.get(url_for("return", version))
+    names = html.fromstring(form.text).xpath("//table//textarea/@name")
+    assert len(names) > 14
+    send(office, form, **dict.fromkeys(names, "見直してください。"))
+    sheet = clerk.get(url_for("submit", version))
+    assert main_button(sheet) == f"コメントに対応（残り{len(names)}件）"
+    for key in (name.rpartition("-")[2] for name in names):
+        cell = element(sheet, key)
+        assert "見直してください。" in cell.text_content()
+        *inline, reply = cell.forms
+        with rolled_back():
+            if inline:
+                page = followed(clerk, clerk.post(inline[0].action, dict(inline[0].fields) | another_answer(key)))
+            else:
+                page = send(clerk, clerk.get(cell.xpath(".//a/@href")[0]), **another_answer(key))
+            assert "対応済" in element(page, key).text_content(), key
+        assert clerk.post(reply.action, {"reply": "規則のとおりです。"})["Location"].endswith(f"#cell-{key}")
+    assert main_button(clerk.get(url_for("submit", version))) == "提出"
+    filings.submit(version, actor=SYSTEM)
+    assert "修正しない理由：規則のとおりです。" in office.get(url_for("register", version)).text
+
+
+def test_a_comment_stays_open_until_it_is_answered_but_holds_no_released_post_back(clerk, office, department):
+    draft = activity_draft(department)
+    returned(office, draft, purpose="具体的に。")
+    page = send(clerk, clerk.get(url_for("edit_cell_of", draft, "purpose")))
+    assert clerk.post(url_for("reply_on", draft, "purpose"), {"reply": " "}).status_code == 422
+    assert main_button(page) == "コメントに対応（残り1件）"
+    clerk.post(url_for("reply_on", draft, "purpose"), {"reply": "十分です。"})
+    returned(office, draft, purpose="やはり具体的に。")
+    assert main_button(clerk.get(url_for("submit", draft))) == "コメントに対応（残り1件）"
+    clerk.post(url_for("submit", draft), {"interview": "1"})
+    draft.refresh_from_db()
+    assert draft.status == "submitted"
+
+
+def test_the_head_returns_from_the_sheet_which_offers_no_change(department):
+    version = filings.submit(activity_draft(department), actor=SYSTEM, to="awaiting_head")
+    head = browser(person(Role.HEAD, department))
+    page = head.get(url_for("approve", version))
+    assert (main_button(page), element(page, "purpose").xpath(".//a")) == ("承認", [])
+    head.post(html.fromstring(page.text).xpath("//form[.//@name='reason']/@action")[0], {"reason": "再確認"})
+    version.refresh_from_db()
+    assert (version.status, version.return_reason) == ("draft", "再確認")
+
+
+def test_other_items_of_an_imported_entry_ask_about_both_categories_afresh(clerk, office, department):
+    activity = registered_activity(department, items="氏名", has_sensitive=False)
+    file = registered_file(department, items="氏名", activities=[activity.activity])
+    file.store_as(SYSTEM, action="edit_personal_file", is_migrated=True, has_sensitive=None, request_office="")
+    page = change(clerk, activity, "items")
+    assert f"個人情報ファイル「{file.name}」の「記録項目」にも反映します。" in page.text
+    with nothing_written():
+        assert "現在の内容と同じです" in send(clerk, page, reason="追加", **CATEGORIES).text
+        refused = send(clerk, page, items="氏名、個人番号", reason="追加")
+    assert set(refused.context["form"].errors) == set(CATEGORIES)
+    page = send(clerk, refused, has_sensitive="True", has_my_number="True")
+    parts = [sheet.version for sheet in page.context["sheets"]]
+    assert [(part.has_sensitive, part.has_my_number) for part in parts] == [(True, True)] * 2
+    assert main_button(page) == "未回答の欄を入力（残り1件）"
+    send(clerk, send(clerk, clerk.get(page.context["missing"][0].question_url), request_office="総務課"))
+    assert "特定個人情報：含む" in office.get(url_for("register", parts[0])).text
+
+
+def test_a_further_cell_of_a_change_reaches_the_activity_unless_that_is_unticked(clerk, department):
+    activity = registered_activity(department, purpose="助成", subjects="申請者")
+    file = registered_file(department, purpose="助成", scope="申請者", activities=[activity.activity])
+    draft = send(clerk, change(clerk, file, "remarks"), remarks="備考", reason="見直し").context["lead"]
+    send(clerk, clerk.get(url_for("edit_cell_of", draft, "purpose")), purpose="給付")
+    send(clerk, clerk.get(url_for("edit_cell_of", draft, "scope")), scope="受給者", followers=[])
+    day = timezone.localdate() + timedelta(days=30)
+    page = send(clerk, clerk.get(url_for("edit_cell_of", draft, "change_day")), starts_on=day)
+    lead = page.context["lead"]
+    assert (lead.replaces, lead.purpose, lead.subjects, lead.starts_on) == (activity, "給付", "申請者", day)
+
+
+def test_the_released_page_of_all_questions_still_posts_its_change(clerk, department):
+    activity = registered_activity(department)
+    sent = {"interview": "1", "name": "改めた業務", "purpose": "別の目的", "items": "氏名、住所"}
+    assert "別の目的" in clerk.post(url_for("revise", activity), sent).text
+    draft = followed(clerk, clerk.post(url_for("revise", activity), sent | {"reason": "見直し"})).context["lead"]
+    assert (draft.name, draft.purpose, draft.items) == ("改めた業務", "別の目的", "氏名、住所")
+
+
+@DRAFTS
+def test_no_page_of_a_draft_leads_to_the_full_editor(clerk, department, make):
+    draft = make(department)
+    for url in (filings.page_of(draft), url_for("submit", draft), reverse("home")):
+        assert url_for("edit", draft) not in clerk.get(url).text

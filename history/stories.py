@@ -25,6 +25,7 @@ _PROCEDURAL = {
     "replaces", "valid_from", "valid_to", "status", "proposal", "position", "registered_on", "reported_on", "moved",
     "return_reason", "end_reason", "abolished_on", "abolition_reason", "is_migrated", "is_superseded", "answers",
     "filed_with", "ends_on", "starts_on", "supersedes", "last_inspected_on", "is_called_off", "source_note",
+    "has_my_number",
 }  # fmt: skip
 
 

@@ -212,6 +212,7 @@ NAMERS: dict[str, Namer] = {
     ),
     "incidents.statementsection.key": lambda key, row, layouts: row.heading or "本文",
     "incidents.yearlytable.printed": _ISSUED,
+    "file_register.cellcomment.cell": lambda key, row, layouts: row.label,
     "organization.accesschange.assignment": _by_value(_assignment),
     "printing.sheetlayout.code": _layout,
     "public.siteexport.pages": _ISSUED,

@@ -98,7 +98,8 @@ class AnswerLine:
         version = self.version
         if isinstance(version, PersonalFileVersion):
             return f"単票に記載しない部分を含む内容：{self.text}" if self.key in version.withheld_parts else ""
-        if self.key == "item_kinds" and version.item_kinds and {*version.item_kinds} == {*kinds_in(version.items)}:
+        is_proposed = self.key == "item_kinds" and not version.valid_from
+        if is_proposed and version.item_kinds and {*version.item_kinds} == {*kinds_in(version.items)}:
             return "記録項目からの候補のとおりです。"
         return ""
 
@@ -160,6 +161,15 @@ class AnswerSheet:
 
 def sheets_of(parts: list[Version]) -> list[AnswerSheet]:
     return [AnswerSheet(part, has_files=len(parts) > 1) for part in parts]
+
+
+def first_comment_url(version: Version) -> str:
+    """Return the URL of the first open comment of a returned filing, or nothing."""
+    if version.return_reason:
+        for sheet in sheets_of(filings.parts_of(version)):
+            if sheet.open_lines:
+                return cell_url(sheet.version, sheet.open_lines[0].key)
+    return ""
 
 
 def _baseline(version: Version) -> Version | None:

@@ -14,7 +14,7 @@ from common.forms import WardModelForm
 from common.views import answer_form, go_to
 from file_register import duties
 from file_register.forms import CreatePersonalFileForm
-from file_register.interview import forms, services
+from file_register.interview import cells, forms, services
 from file_register.interview.facts import Version
 from file_register.interview.shared_answers import followers_of, sharing_note
 from file_register.interview.steps import (
@@ -184,8 +184,9 @@ class ResumeView(PageMixin, View):
 
     def get(self, request: SignedInRequest, pk: int) -> HttpResponse:
         version = self.find(self.kind.model.objects.all())
-        may_edit = rules.may_on(request.user, f"submit_{self.kind.code}", version)
-        return go_to(request, resume_url(version) if may_edit else filings.page_of(version))
+        if not rules.may_on(request.user, f"submit_{self.kind.code}", version):
+            return go_to(request, filings.page_of(version))
+        return go_to(request, cells.first_comment_url(version) or resume_url(version))
 
 
 @require_safe

@@ -61,8 +61,7 @@ def _under_way(version: ActivityVersion, user: User, is_own: bool) -> Step:
         note, action, label = "下書きで、未入力の項目があります。", "edit_activity", "業務登録を入力"
     # The office may write a department's draft, but it is not its turn.
     has_turn = (is_own or action == "register_activity") and rules.may_on(user, action, version)
-    # A returned draft stays so until it is submitted again: its page has the reason, and both buttons.
-    url = _page(version).url if version.return_reason else reverse(action, args=[version.pk])
+    url = reverse("resume_activity" if action == "edit_activity" else action, args=[version.pk])
     button = Button(label, url) if has_turn else None
     return Step(TITLE, note=f"「{version.name}」は{note}", links=[_page(version)], button=button)
 

@@ -17,6 +17,8 @@ from administration.master_data.registry import all_masters
 from exchange import registers
 from exchange.applying import check_run
 from exchange.services import begin_import
+from file_register.interview.cells import AnswerSheet
+from file_register.interview.comment_services import return_filing
 from file_register.scans import attach_file_scan
 from file_register.services import remove_file_entry, withdraw_personal_file
 from history.writing import SYSTEM
@@ -372,6 +374,17 @@ def scanned(attach, version):
     return attach(version, name="登録票の写し.png", content=out.getvalue(), actor=person("kokai-tanto")).pk
 
 
+def commented(submitted, code):
+    """Return the pages of a filing that came back with a comment on a text and one on its items."""
+    comments = [(line, "見本のコメント") for line in AnswerSheet(submitted).lines if line.key in ("purpose", "items")]
+    return_filing(submitted, reason="", comments=comments, actor=person("kokai-tanto"))
+    return [
+        Page(f"submit_{code}", "shuno-tanto", [submitted.pk]),
+        Page(f"edit_cell_of_{code}", "shuno-tanto", [submitted.pk, "items"]),
+        Page(f"reply_on_{code}", "shuno-tanto", [submitted.pk, "items"]),
+    ]
+
+
 def activities():
     """業務登録, with its steps."""
     registered = ActivityVersion.objects.get(name="特別区民税・都民税に関する業務")
@@ -412,6 +425,8 @@ def activities():
         Page("register_activity", "kokai-tanto", [sent.pk]),
         Page("withdraw_activity", "shuno-tanto", [draft.pk]),
         Page("revise_activity", "shuno-tanto", [registered.pk]),
+        Page("revise_activity", "shuno-tanto", [registered.pk], query="?cell=items"),
+        *commented(activity_draft("見本の差し戻された業務", "submitted"), "activity"),
         Page("edit_collecting_forms", "shuno-tanto", [draft.pk]),
         Page("abolish_activity", "kokai-tanto", [registered.pk]),
         Page("view_impact", "kansa", ["activity", registered.activity_id]),
@@ -455,6 +470,8 @@ def files():
         Page("register_personal_file", "kokai-tanto", [sent.pk]),
         Page("withdraw_personal_file", "kokai-tanto", [sent.pk]),
         Page("revise_personal_file", "shuno-tanto", [held.pk]),
+        Page("revise_personal_file", "shuno-tanto", [held.pk], query="?cell=items"),
+        *commented(submitted_file(collection), "personal_file"),
         Page("abolish_personal_file", "kokai-tanto", [held.pk]),
         *[Page(name, "kokai-tanto", [held.pk]) for name in corrections],
         Page("attach_file_scan", "kokai-tanto", [held.pk]),

@@ -36,8 +36,8 @@ def take_task(page):
 def approve_and_register(ward, seen):
     """The office's walk, and the head's loads."""
     head = take_task(ward.window("shuno-kacho"))
-    for sheet in ("1枚目", "2枚目"):
-        expect(head.page.get_by_role("region", name=f"印刷プレビュー（{sheet}）")).to_contain_text(seen)
+    expect(head.page.get_by_role("article", name="業務登録票")).to_contain_text(seen)
+    expect(head.page.get_by_role("navigation", name="様式")).to_contain_text(FILE)
     assert axe_findings(head.page) == []
     head.next("承認")
     office = take_task(ward.window("kokai-tanto"))
@@ -77,7 +77,9 @@ def test_an_activity_with_its_file_is_published_in_fourteen_screens_and_changed_
     clerk.start("登録した内容を変更する")
     field(page, "変更する業務・個人情報ファイル").select_option(label=ACTIVITY)
     clerk.primary("選択").click()
-    page.locator("summary", has_text="記録項目").click()
+    follow(page.locator("#cell-items").get_by_role("link", name="変更"))
+    for category in ("要配慮個人情報", "特定個人情報"):
+        group(page, category).get_by_label("含まない").check()
     page.get_by_role("textbox", name="記録項目").fill(f"{ITEMS}、電話番号")
     fill(page, {"変更の理由": "連絡先を追加するため"})
     assert axe_findings(page) == []

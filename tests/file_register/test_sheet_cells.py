@@ -154,6 +154,7 @@ def test_each_comment_is_answered_from_its_cell(clerk, office, department, own_f
 def test_a_comment_stays_open_until_it_is_answered_but_holds_no_released_post_back(clerk, office, department):
     draft = activity_draft(department)
     returned(office, draft, purpose="具体的に。")
+    assert clerk.get(url_for("resume", draft))["Location"].endswith("#cell-purpose")
     page = send(clerk, clerk.get(url_for("edit_cell_of", draft, "purpose")))
     assert clerk.post(url_for("reply_on", draft, "purpose"), {"reply": " "}).status_code == 422
     assert main_button(page) == "コメントに対応（残り1件）"

@@ -128,6 +128,7 @@ PAST = {
     "disposal.Disposal": "decided_on drawn_up_on",
     "disposal.DisposalItem": "confirmed_on finished_on",
     "exchange.ImportRun": "applied_at applying_since checked_on uploaded_at",
+    "file_register.CellComment": "written_on",
     "file_register.FileCount": "counted_on",
     "file_register.PersonalFileVersion": "registered_on",
     "file_register.PublicEntry": "corrected_on published_on removed_on",

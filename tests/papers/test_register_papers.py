@@ -44,7 +44,7 @@ _rows, rows = shared(build)
 
 PROCEDURE = "it belongs to the procedure; the entry's page for the staff shows it"
 VERSION = Fields(
-    left_out={PROCEDURE: "end_reason return_reason"},
+    left_out={PROCEDURE: "end_reason return_reason", "it is asked for the reviewers of a change": "has_my_number"},
     steers={
         "it selects the version": "replaces valid_from valid_to ends_on starts_on supersedes status moved is_migrated"
     },

@@ -142,7 +142,6 @@ PRESETS = {
         "redecide_appeal": "withheld.ground",
         "renew_contracts": "choice_#",
         "report_related_incident": "actor is_wrongful kind",
-        "revise_personal_file": "has_ordinance_sensitive has_sensitive keeping",
         "save_minutes": "item-#",
     },
     "it is known from the user, the link or the case, or computed": {

@@ -68,7 +68,7 @@ def test_the_interview_asks_a_new_filing_for_a_required_field(kind, office):
 
     with pytest.raises(Incomplete, match="区長の決定"):
         filings.submit(draft, actor=SYSTEM)
-    assert page in office.get(url("submit", kind, draft)).text
+    assert url("edit_cell_of", kind, draft, field.name) in office.get(url("submit", kind, draft)).text
     refused = send(office, page)
     assert "区長の決定を選択してください" in refused.text
     assert "区の規程による" in refused.text

@@ -132,7 +132,7 @@ def _is_respelling(name: str, corrected: str) -> bool:
 
 def is_known_name(version: OutsourcingVersion, name: str) -> bool:
     """Return whether `name` is known to mean the company of `version`."""
-    return is_same_company(version, OutsourcingVersion(pk=0, partner_name=name, valid_from=timezone.localdate()))
+    return is_same_company(version, OutsourcingVersion(partner_name=name, valid_from=timezone.localdate()))
 
 
 def note_corrected_name(corrected: RecordVersion, stored: RecordVersion, same_company: bool | None) -> None:

@@ -53,6 +53,8 @@ def add_missing_sheet(proposal: Proposal, *, kind: RecordKind, token: UUID, acto
         return record
     values = {"subject": contract_title(proposal.title)} | carried_values(record, source)
     values |= {name: getattr(source, name) for name in ("activity", "department_name", "responsible", *CATEGORIES)}
+    if isinstance(source, OutsourcingVersion) and (last_day := _common_last_day(source)):
+        values["linked_until"] = last_day
     answers = {}
     for question in questions_of(record):
         if question in questions_of(source):

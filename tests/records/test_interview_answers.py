@@ -116,7 +116,7 @@ def test_no_page_shows_an_unconfirmed_answer_as_passed(client):
     ],
 )
 def test_the_missing_sheet_is_offered_and_asks_only_what_is_new(client, first, choice, missing, left):
-    last, _ = answer_all(client, start(client, first), **choice)
+    last, _ = answer_all(client, start(client, first), linkage_end="open", **choice)
     proposal = last.context["proposal"]
     drafting.remove_record(proposal.records()[1], actor=person(Role.CLERK, proposal.department))
     last = client.get(last.request["PATH_INFO"])
@@ -127,6 +127,7 @@ def test_the_missing_sheet_is_offered_and_asks_only_what_is_new(client, first, c
     with nothing_written():
         client.post(form.action, dict(form.form_values()) | {"token": uuid.uuid4()})
     last, asked = answer_all(client, page)
+    assert asked.pop() == "restriction"  # 追加の確認 closes the interview, and shows its answer
     assert ({*asked}, last.context["obstacle"], last.context["checks"].open) == (left, None, [])
     source, added = proposal.records()
     assert (kind_of(added).code, added.activity, added.partner_name) == (missing, source.activity, source.partner_name)

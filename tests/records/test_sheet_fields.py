@@ -35,7 +35,7 @@ def test_every_printed_cell_has_fields_and_every_declared_cell_is_printed(kind):
     layout = [seed for seed in read_seeds() if seed["code"] == kind.sheet_code][-1]
     values = {"number_data": "含む", "foreign_country": "見本国"}
     printed = {cell.key for cell in cells_of(sheets.get(kind.sheet_code), values, layout).cells}
-    assert printed - OF_THE_PROCEDURE == {field.cell for field in kind.fields} - {""}
+    assert printed - {"council_date"} == {field.cell for field in kind.fields} - {""}
 
 
 def test_every_field_but_the_links_to_activities_has_a_question(kind):

@@ -158,7 +158,7 @@ def test_the_interview_names_the_sheets_that_follow_and_can_leave_them_alone(cli
     sign_in(client, first)
     url, name = question_page(first, "purpose"), f"2枚目の電算結合記録票「{OTHER_ACTIVITY}」"
     assert f"{name}にも反映します" in client.get(url).text
-    assert f"{CHANGED}{name}（電算結合の目的）" in send(client, url, purpose="共通の目的")
+    assert send(client, url, purpose="共通の目的") == ""
     assert CHANGED not in send(client, url, purpose="1枚目の目的", alone="on")
     assert (stored(second).purpose, stored(second).activity_name) == ("共通の目的", OTHER_ACTIVITY)
     send(client, question_page(first, "partner"), partner_name="見本の別の会社", linked_on="令和4年7月")

@@ -1,22 +1,31 @@
-"""The colours of a workbook, as far as they decide whether a cell's text can be read."""
+"""The colours of a workbook's cells and shapes, as far as they decide whether a text can be read."""
 
+import colorsys
+from collections.abc import Sequence
+from statistics import fmean
 from xml.etree.ElementTree import Element
 
 from openpyxl.styles.colors import COLOR_INDEX
-
-from common.tables.archives import Package
-from common.tables.excel_layout import MAIN, Workbook
 
 Colour = tuple[float, ...]
 BLACK: Colour = (0, 0, 0)
 WHITE: Colour = (255, 255, 255)
 # A cell's style numbers the theme's colours in this order, which is not that of the theme's own part.
 _THEME = ("lt1", "dk1", "lt2", "dk2", *(f"accent{number}" for number in range(1, 7)), "hlink", "folHlink")
-_LEAST_CONTRAST = 24  # of 255
+_LEAST_CONTRAST = 40  # of 255
+_LIGHTEST_BLACK = 64  # Excel's 「黒、テキスト1、白+基本色25%」
+_LIGHTEST_DARK = 48  # the mean of the channels
+
+
+def is_black(colour: Colour | None) -> bool:
+    """Count the darkest greys too."""
+    return colour is not None and round(max(colour)) <= _LIGHTEST_BLACK
 
 
 def look_alike(first: Colour, second: Colour) -> bool:
     """Say whether text in one colour vanishes on the other."""
+    if all(is_black(colour) or fmean(colour) < _LIGHTEST_DARK for colour in (first, second)):
+        return True
     return all(abs(left - right) < _LEAST_CONTRAST for left, right in zip(first, second, strict=True))
 
 
@@ -25,53 +34,85 @@ def from_hex(code: str) -> Colour:
     return tuple(bytes.fromhex(code[-6:]))
 
 
-class Palette:
-    """`styles` holds the colour of the text and that of its ground, by a cell's style number."""
+def mixed(first: Colour, second: Colour, share: float) -> Colour:
+    """Take `share` of the first colour, and the rest of the second."""
+    return tuple(left * share + right * (1 - share) for left, right in zip(first, second, strict=True))
 
-    def __init__(self, package: Package, workbook: Workbook) -> None:
-        self._theme = {0: WHITE, 1: BLACK}
-        self._indexed: list[str] = list(COLOR_INDEX)
-        self.styles: dict[int, tuple[Colour, Colour | None]] = {}
-        if workbook.parts.get("theme") in package.names:
-            self._read_theme(package.tree(workbook.parts["theme"]))
-        if workbook.parts.get("styles") in package.names:
-            self._read_styles(package.tree(workbook.parts["styles"]))
+
+def average(colours: Sequence[Colour]) -> Colour:
+    """Return white for no colour."""
+    return tuple(map(fmean, zip(*colours, strict=True))) or WHITE
+
+
+def local_name(element: Element) -> str:
+    """Return the tag without its namespace."""
+    return element.tag.rpartition("}")[2]
+
+
+class Palette:
+    """Resolves colours by the workbook's theme and its table of indexed colours."""
+
+    def __init__(self, theme: Element, styles: Element) -> None:
+        self.theme = theme
+        self._indexed = [colour.attrib["rgb"] for colour in styles.iterfind(".//{*}rgbColor")] or list(COLOR_INDEX)
+        self._scheme = {"lt1": WHITE, "dk1": BLACK}
+        for slot in theme.iterfind("{*}themeElements/{*}clrScheme/*"):
+            self._scheme[local_name(slot)] = self.drawn(slot)
 
     def colour(self, element: Element | None, automatic: Colour) -> Colour:
-        """Resolve a `color` or `fgColor` element."""
+        """Resolve a cell's `color`, `fgColor` or `bgColor` element."""
         if element is None:
             return automatic
         colour = automatic
-        if "rgb" in element.attrib:
+        if "theme" in element.attrib:
+            colour = self._scheme.get(_THEME[int(element.attrib["theme"])], automatic)
+        elif "rgb" in element.attrib:
             colour = from_hex(element.attrib["rgb"])
-        elif "theme" in element.attrib:
-            colour = self._theme.get(int(element.attrib["theme"]), automatic)
-        elif int(element.get("indexed", len(self._indexed))) < len(self._indexed):
-            colour = from_hex(self._indexed[int(element.attrib["indexed"])])
+        elif "indexed" in element.attrib:
+            system = {64: BLACK, 65: WHITE}
+            index = int(element.attrib["indexed"])
+            colour = from_hex(self._indexed[index]) if index < len(self._indexed) else system.get(index, automatic)
         tint = float(element.get("tint", 0))
-        target = 255 if tint > 0 else 0
-        return tuple(channel + (target - channel) * abs(tint) for channel in colour)
+        return mixed(WHITE if tint > 0 else BLACK, colour, abs(tint))
 
-    def _read_theme(self, theme: Element) -> None:
-        for number, name in enumerate(_THEME):
-            for colour in theme.findall(f".//{{*}}clrScheme/{{*}}{name}/*"):
-                code = colour.get("val") if colour.tag.endswith("srgbClr") else colour.get("lastClr")
-                if code:
-                    self._theme[number] = from_hex(code)
+    def drawn(self, holder: Element | None, placeholder: Colour = WHITE) -> Colour:
+        """Resolve the DrawingML colour inside `holder`. A theme's style takes `placeholder` from the shape."""
+        if holder is None or not len(holder):
+            return WHITE
+        colour = self._base(holder[0], placeholder)
+        for change in holder[0]:
+            colour = _changed(colour, local_name(change), _share(change.get("val", "0")))
+        return colour
 
-    def _read_styles(self, styles: Element) -> None:
-        self._indexed = [colour.attrib["rgb"] for colour in styles.iter(f"{MAIN}rgbColor")] or self._indexed
-        fonts = [self.colour(font.find(f"{MAIN}color"), BLACK) for font in styles.findall(f"{MAIN}fonts/*")]
-        grounds = [self._ground(fill) for fill in styles.findall(f"{MAIN}fills/*")]
-        for number, style in enumerate(styles.findall(f"{MAIN}cellXfs/*")):
-            self.styles[number] = (fonts[int(style.get("fontId", 0))], grounds[int(style.get("fillId", 0))])
+    def _base(self, element: Element, placeholder: Colour) -> Colour:
+        value = element.get("val", "")
+        match local_name(element):
+            case "srgbClr":
+                return from_hex(value)
+            case "schemeClr":
+                return self._scheme.get(value.replace("tx", "dk").replace("bg", "lt"), placeholder)
+            case "scrgbClr":
+                return tuple(255 * abs(_share(element.attrib[channel])) ** (1 / 2.2) for channel in "rgb")
+            case "hslClr":
+                return mixed(WHITE, BLACK, _share(element.attrib["lum"]))
+        if "lastClr" in element.attrib:
+            return from_hex(element.attrib["lastClr"])
+        return BLACK if value in ("black", "windowText") else WHITE
 
-    def _ground(self, fill: Element) -> Colour | None:
-        """A gradient or a hatching has no single colour."""
-        pattern = fill.find(f"{MAIN}patternFill")
-        if pattern is None:
-            return None
-        kind = pattern.get("patternType", "none")
-        if kind == "solid":
-            return self.colour(pattern.find(f"{MAIN}fgColor"), BLACK)
-        return WHITE if kind == "none" else None
+
+def _share(text: str) -> float:
+    return float(text[:-1]) / 100 if text.endswith("%") else float(text) / 100_000
+
+
+def _changed(colour: Colour, change: str, share: float) -> Colour:
+    if change == "shade":
+        return mixed(colour, BLACK, abs(share) ** (1 / 2.2))
+    if change == "tint":
+        return mixed(colour, WHITE, share)
+    if change == "alpha" and not share:
+        return WHITE
+    if change not in ("lumMod", "lumOff"):
+        return colour
+    hue, light, saturation = colorsys.rgb_to_hls(*(channel / 255 for channel in colour))
+    light = light * share if change == "lumMod" else light + share
+    return tuple(255 * channel for channel in colorsys.hls_to_rgb(hue, min(max(light, 0), 1), saturation))

@@ -1,192 +1,174 @@
-"""Finds what an Excel workbook holds and does not show, sheet by sheet."""
+"""Examines an Excel workbook. It has no finding only if every part of it is known to be plain."""
 
-from collections.abc import Iterable, Iterator
-from itertools import product
+import posixpath
+from collections.abc import Iterator
 from xml.etree.ElementTree import Element
 
 from openpyxl.utils import get_column_letter
 
-from common.tables import archives, excel
+from common.tables import archives
 from common.tables.budget import Budget
-from common.tables.excel_layout import COLUMN, MAIN, MERGE, ON, ROW, WORKBOOK, SheetLayout, Workbook
-from common.tables.sheets import AsideKind, Book, Merge, Sheet
-from files.gate.findings import Concealed, Concealment
-from files.gate.workbook_colours import BLACK, WHITE, Palette, from_hex, look_alike
+from common.tables.excel_layout import WORKBOOK, Workbook, Worksheet
+from files.gate import workbook_vocabulary as vocabulary
+from files.gate.findings import WHOLE_FILE, Concealed
+from files.gate.workbook_cells import CellText, SheetCells, read_text
+from files.gate.workbook_colours import Palette, local_name
+from files.gate.workbook_findings import WorkbookFindings
+from files.gate.workbook_markup import Markup
+from files.gate.workbook_shapes import has_black
+from files.gate.workbook_styles import Styles
 
-_NAMED_AT_MOST = 10
-_LOWEST_ROW = 3  # points
-_NARROWEST_COLUMN = 3  # pixels
-_SLACK = 90_000  # EMU, 2.5 mm: a shape that is drawn by hand misses a cell's edge by so much
-_PARTS = {
-    "xl/pivotCache/": "ピボットテーブルの元データが残っています",
-    "xl/externalLinks/": "他のブックへのリンクと、その値が残っています",
-    "xl/embeddings/": "ファイルが埋め込まれています",
-    "xl/revisions/": "変更履歴が残っています",
-    "xl/model/": "データモデルが残っています",
-}
+_DRAWINGS = ("drawing", "vmlDrawing", "chartUserShapes", "diagramDrawing")
+_VML_DEFINITIONS = ("shapelayout", "shapetype")
+_UNKNOWN_PART = "検査に対応していないデータ"
 
 
 def find(name: str, content: bytes) -> list[Concealed]:
-    """Raises TableError for a workbook that cannot be read to its end."""
-    book = excel.read(name, content)
-    assert isinstance(book, Book)  # noqa: S101
+    """Raises TableError, SyntaxError, LookupError or ValueError for a file that is no workbook."""
     with archives.opened(content, WORKBOOK, archives.NO_WORKBOOK, Budget()) as package:
-        return list(_Examination(package).findings(book))
+        return _Examination(package).findings()
 
 
 class _Examination:
     def __init__(self, package: archives.Package) -> None:
         self._package = package
         self._workbook = Workbook(package)
-        self._palette = Palette(package, self._workbook)
-        self._strings: list[Element] = []
-        self._used_strings: set[int] = set()
-        if self._workbook.parts.get("sharedStrings") in package.names:
-            self._strings = package.tree(self._workbook.parts["sharedStrings"]).findall(f"{MAIN}si")
+        self._findings = WorkbookFindings()
+        self._markup = Markup(self._findings)
+        self._kinds = {"[Content_Types].xml": "contentTypes"}
+        self._places = {sheet.part: f"シート「{sheet.name}」" for sheet in self._workbook.sheets}
+        self._follow("")
+        self._palette = Palette(Element("theme"), Element("styles"))
+        with self._findings.despite_damage():
+            self._palette = Palette(self._tree("theme"), self._tree("styles"))
 
-    def findings(self, book: Book) -> Iterator[Concealed]:
-        for sheet, stored in zip(book.sheets, self._workbook.sheets, strict=True):
-            found = [*self._in_cells(sheet, stored.part), *_beside_cells(sheet), *self._in_shapes(sheet, stored.part)]
-            if sheet.is_hidden and (sheet.rows or sheet.asides):
-                yield Concealed(Concealment.IN_PAGE, "非表示のシートです", _place(sheet))
-            yield from found
-        unused = (text for number, text in enumerate(self._strings) if number not in self._used_strings)
-        if any("".join(text.itertext()).strip() for text in unused):
-            yield Concealed(Concealment.BESIDE_PAGES, "どのセルにも表示されない文字が残っています")
-        for folder, what in _PARTS.items():
-            if any(part.startswith(folder) for part in self._package.names):
-                yield Concealed(Concealment.BESIDE_PAGES, what)
+    def findings(self) -> list[Concealed]:
+        parts = [name for name in self._package.names if not name.endswith("/")]
+        if len(set(parts)) < len(parts):
+            self._findings.add_unjudged(_UNKNOWN_PART)
+        with_cells = {self._workbook.parts.get("sharedStrings"), *(sheet.part for sheet in self._workbook.sheets)}
+        # The cells come last, because they may use up the budget.
+        for part in parts:
+            if part not in with_cells:
+                with self._findings.despite_damage():
+                    self._check_part(part)
+        with self._findings.despite_damage():
+            self._check_cells()
+            self._markup.check_words()
+        return self._findings.listed()
 
-    def _in_cells(self, sheet: Sheet, part: str) -> Iterator[Concealed]:
-        layout = SheetLayout()
-        values: dict[str, str] = {}
-        white = []
-        blacked_out = []
-        for element in self._package.elements(part, ROW, COLUMN, MERGE):
-            layout.note(element, Budget())
-            if float(element.get("ht", _LOWEST_ROW)) < _LOWEST_ROW:
-                layout.hidden_rows.add(layout.last_row)
-            for cell in element:
-                ground = self._ground_that_hides(cell)
-                address = cell.get("r", f"{layout.last_row}行")
-                values[address] = "".join(cell.itertext())
-                if ground and look_alike(ground, BLACK):
-                    blacked_out.append(address)
-                elif ground:
-                    white.append(address)
-        cells = _filled_cells(sheet)
-        narrow = {column for column, width in layout.widths.items() if width < _NARROWEST_COLUMN}
-        rows = sorted({row for row, _ in cells} & layout.hidden_rows)
-        columns = sorted({column for _, column in cells} & narrow)
-        yield from _finding(sheet, "非表示の行に値があります", (f"{row}行" for row in rows))
-        yield from _finding(sheet, "非表示の列に値があります", (f"{get_column_letter(at + 1)}列" for at in columns))
-        yield from _finding(sheet, "結合したセルの下に値が残っています", _merged_over(layout.merges, values))
-        yield from _finding(sheet, "背景と同じ色の文字があります", white)
-        yield from _finding(sheet, "黒く塗ったセルに値が残っています", blacked_out, Concealment.COVERED)
+    def _follow(self, part: str) -> None:
+        """Note the kind of each part that `part` leads to, and the sheet to which it belongs."""
+        folder, name = posixpath.split(part)
+        relationships = ("relationships", posixpath.join(folder, "_rels", f"{name}.rels"))
+        for kind, target in (relationships, *self._package.related(part).values()):
+            if target not in self._kinds and target in self._package.names:
+                self._kinds[target] = kind
+                self._places.setdefault(target, self._places.get(part, WHOLE_FILE))
+                self._follow(target)
 
-    def _ground_that_hides(self, cell: Element) -> tuple[float, ...] | None:
-        value = cell
-        index = cell.findtext(f"{MAIN}v")
-        if cell.get("t") == "s" and index:
-            self._used_strings.add(int(index))
-            value = self._strings[int(index)]
-        font, ground = self._palette.styles.get(int(cell.get("s") or 0), (BLACK, WHITE))
-        runs = list(value.iter(f"{MAIN}r")) or [value]
-        for run in runs:
-            has_text = any((text.text or "").strip() for tag in ("t", "v") for text in run.iter(f"{MAIN}{tag}"))
-            colour = self._palette.colour(run.find(f"{MAIN}rPr/{MAIN}color"), font)
-            if has_text and ground and look_alike(colour, ground):
-                return ground
-        return None
+    def _tree(self, kind: str) -> Element:
+        part = self._workbook.parts.get(kind, "")
+        root: Element = self._package.tree(part) if part in self._package.names else Element(kind)
+        return root
 
-    def _in_shapes(self, sheet: Sheet, part: str) -> Iterator[Concealed]:
-        drawings = [path for kind, path in self._package.related(part).values() if kind == "drawing"]
-        cells = _filled_cells(sheet)
-        for anchor in (anchor for path in drawings for anchor in self._package.tree(path)):
-            if not anchor.tag.endswith("Anchor"):
-                continue  # a form control, which the file marks as hidden although it is shown
-            corner = [_address(_number(anchor, "from", "row") + 1, _number(anchor, "from", "col"))]
-            crops = [side for crop in anchor.findall(".//{*}srcRect") for side in crop.attrib.values()]
-            if any(shape.get("hidden") in ON for shape in anchor.findall(".//{*}cNvPr")):
-                yield from _finding(sheet, "非表示の図形または画像があります", corner)
-            elif any(float(side.rstrip("%")) > 0 for side in crops):
-                yield from _finding(sheet, "画像のトリミングした部分が残っています", corner)
-            if _is_opaque(anchor):
-                kind = Concealment.COVERED if _is_black(anchor) else Concealment.IN_PAGE
-                yield from _finding(sheet, "図形または画像の下に値があります", _cells_under(anchor, cells), kind)
+    def _check_part(self, part: str) -> None:
+        kind = self._kinds.get(part, "")
+        place = self._places.get(part, WHOLE_FILE)
+        if kind in _DRAWINGS or posixpath.dirname(part) == "xl/drawings":
+            self._check_drawing(part, place)
+        elif kind in ("comments", "threadedComment"):
+            self._findings.add("コメントがあります", place)
+            for comment in self._package.tree(part).iterfind(".//*[@ref]"):
+                self._findings.add("コメントがあります", place, comment.get("ref"))
+        elif kind in ("worksheet", "sharedStrings"):
+            self._findings.add_unjudged(_UNKNOWN_PART)  # the workbook does not show this one
+        elif kind in vocabulary.ELEMENTS:
+            self._markup.check(self._package.tree(part), kind, place)
+        elif kind not in vocabulary.SETTINGS:
+            self._report_part(part)
 
+    def _report_part(self, part: str) -> None:
+        for start, what in vocabulary.PART_FINDINGS.items():
+            if part.startswith(start):
+                self._findings.add(what)
+                return
+        names = (name for start, name in vocabulary.PART_NAMES.items() if part.startswith(start))
+        self._findings.add_unjudged(next(names, _UNKNOWN_PART))
 
-def _beside_cells(sheet: Sheet) -> Iterator[Concealed]:
-    for kind, what in ((AsideKind.NOTE, "コメントがあります"), (AsideKind.HIDDEN, "表示形式で隠した値があります")):
-        asides = (aside for aside in sheet.asides if aside.kind is kind)
-        yield from _finding(sheet, what, (_address(aside.row, aside.column or 0) for aside in asides))
+    def _check_drawing(self, part: str, place: str) -> None:
+        for shape in self._drawing(part):
+            with self._findings.despite_damage():
+                is_comment = shape.find("{*}ClientData[@ObjectType='Note']") is not None
+                if has_black(shape, self._palette):
+                    self._findings.add("黒い図形または太い黒線があります", place, _corner(shape), is_covered=True)
+                elif not is_comment and local_name(shape) not in _VML_DEFINITIONS:
+                    self._findings.add_unjudged("図形または画像", place, _corner(shape))
 
+    def _drawing(self, part: str) -> list[Element]:
+        from lxml import etree
 
-def _merged_over(merges: list[Merge], values: dict[str, str]) -> Iterator[str]:
-    for merge in merges:
-        shown = values.get(_address(merge.top, merge.left))
-        for row, column in product(range(merge.top, merge.bottom + 1), range(merge.left, merge.right + 1)):
-            if values.get(_address(row, column)) not in (None, "", shown):
-                yield _address(row, column)
+        if not part.endswith(".vml"):
+            return list(self._package.tree(part))
+        # Excel writes VML with HTML's open <br>.
+        markup = self._package.text(part).replace("<br>", "<br/>")
+        parser = etree.XMLParser(encoding="utf-8", resolve_entities=False, remove_comments=True, remove_pis=True)
+        return list(etree.fromstring(markup.encode(), parser))
 
+    def _check_cells(self) -> None:
+        styles = Styles(self._tree("styles"), self._palette)
+        strings = list(self._strings(styles))
+        unused = {number for number, value in enumerate(strings) if value.text.strip() or value.has_stray_reading}
+        for sheet in self._workbook.sheets:
+            cells = SheetCells(self._places[sheet.part], styles, strings, self._findings)
+            with self._findings.despite_damage():
+                self._check_sheet(sheet, cells)
+            unused -= cells.used_strings
+            self._markup.shown |= cells.shown | {sheet.name}
+        if any(
+            strings[number].text not in self._markup.shown or strings[number].has_stray_reading for number in unused
+        ):
+            self._findings.add("どのセルにも表示されない文字が残っています")
 
-def _filled_cells(sheet: Sheet) -> list[tuple[int, int]]:
-    """Rows count from 1, and columns from 0."""
-    return [(row.number, column) for row in sheet.rows for column, text in enumerate(row.cells) if text.strip()]
+    def _strings(self, styles: Styles) -> Iterator[CellText]:
+        part = self._workbook.parts.get("sharedStrings", "")
+        if part not in self._package.names:
+            return
+        for element in self._pieces(part):
+            self._markup.check(element, "sharedStrings", WHOLE_FILE)
+            if local_name(element) == "si":
+                yield read_text(element, styles)
 
+    def _check_sheet(self, sheet: Worksheet, cells: SheetCells) -> None:
+        place = self._places[sheet.part]
+        for element in self._pieces(sheet.part):
+            with self._findings.despite_damage():
+                self._markup.check(element, "worksheet", place)
+                cells.note(element)
+        if sheet.is_hidden and cells.shown:
+            self._findings.add("非表示のシートです", place)
+        cells.finish()
 
-def _number(anchor: Element, corner: str, name: str) -> int:
-    return int(anchor.findtext(f"{{*}}{corner}/{{*}}{name}") or 0)
+    def _pieces(self, part: str) -> Iterator[Element]:
+        """Yield each row and each child of the root, and free it. `Package.elements` would drop the unknown ones."""
+        from lxml import etree
 
-
-def _is_opaque(anchor: Element) -> bool:
-    if anchor.find("{*}pic") is not None:
-        return True
-    if anchor.find("{*}sp/{*}spPr/{*}noFill") is not None:
-        return False
-    is_filled_by_style = any(fill.get("idx") != "0" for fill in anchor.findall("{*}sp/{*}style/{*}fillRef"))
-    return is_filled_by_style or anchor.find("{*}sp/{*}spPr/{*}solidFill") is not None
-
-
-def _is_black(anchor: Element) -> bool:
-    colour = anchor.find("{*}sp/{*}spPr/{*}solidFill/*")
-    if colour is None:
-        return False
-    if colour.tag.endswith("srgbClr"):
-        return look_alike(from_hex(colour.attrib["val"]), BLACK)
-    return colour.get("val") in ("tx1", "dk1", "black", "windowText")
-
-
-def _cells_under(anchor: Element, cells: list[tuple[int, int]]) -> list[str]:
-    rows = _span(anchor, "row")
-    columns = _span(anchor, "col")
-    return [_address(row, column) for row, column in cells if row - 1 in rows and column in columns]
-
-
-def _span(anchor: Element, axis: str) -> range:
-    first = _number(anchor, "from", axis)
-    last = _number(anchor, "to", axis)
-    if _number(anchor, "to", f"{axis}Off") < _SLACK:
-        last -= 1
-    return range(first, max(first, last) + 1)
-
-
-def _address(row: int, column: int) -> str:
-    return f"{get_column_letter(column + 1)}{row}"
+        parser = etree.XMLPullParser(encoding="utf-8", resolve_entities=False, remove_comments=True, remove_pis=True)
+        for chunk in self._package.unpack(part):
+            parser.feed(chunk)
+            for _, element in parser.read_events():
+                parent = element.getparent()
+                if parent is not None and (parent.getparent() is None or parent.tag.endswith("}sheetData")):
+                    yield element
+                    element.clear(keep_tail=True)
+        if parser.close().getroottree().docinfo.doctype:
+            raise SyntaxError(part)
 
 
-def _place(sheet: Sheet) -> str:
-    return f"シート「{sheet.name}」"
-
-
-def _finding(
-    sheet: Sheet, what: str, places: Iterable[str], kind: Concealment = Concealment.IN_PAGE
-) -> Iterator[Concealed]:
-    """Yield one finding for all `places`, and none where there are none."""
-    names = list(places)
-    if not names:
-        return
-    listed = "、".join(names[:_NAMED_AT_MOST])
-    if len(names) > _NAMED_AT_MOST:
-        listed += f"ほか{len(names) - _NAMED_AT_MOST:,}か所"
-    yield Concealed(kind, f"{what}（{listed}）", _place(sheet))
+def _corner(anchor: Element) -> str:
+    """Name the cell at a shape's upper left, where the file has one."""
+    column = anchor.findtext(".//{*}from/{*}col", "")
+    row = anchor.findtext(".//{*}from/{*}row", "")
+    if not (column.isdecimal() and row.isdecimal()):
+        return ""
+    return f"{get_column_letter(int(column) + 1)}{int(row) + 1}"

@@ -1,6 +1,8 @@
 """What a workbook holds and does not show is named by its sheet and cell."""
 
+import re
 from io import BytesIO
+from pathlib import Path
 from zipfile import ZipFile
 
 import pytest
@@ -8,7 +10,11 @@ from openpyxl import Workbook
 from openpyxl.cell.rich_text import CellRichText, TextBlock
 from openpyxl.cell.text import InlineFont
 from openpyxl.comments import Comment
-from openpyxl.styles import Color, Font, PatternFill
+from openpyxl.formatting.rule import FormulaRule
+from openpyxl.styles import Color, Font, GradientFill, PatternFill
+from openpyxl.workbook.defined_name import DefinedName
+from openpyxl.worksheet.datavalidation import DataValidation
+from openpyxl.worksheet.table import Table
 
 from files.gate import workbooks
 from files.gate.examination import examine
@@ -84,24 +90,215 @@ def test_what_hides_nothing_is_no_finding():
 
 
 @pytest.mark.parametrize(
-    ("shape", "kinds"),
+    ("name", "what", "may_pass"),
     [
-        ('<spPr><solidFill><schemeClr val="tx1"/></solidFill></spPr>', [Concealment.COVERED]),
-        ('<spPr/><style><fillRef idx="1"/></style>', [Concealment.IN_PAGE]),
-        ('<nvSpPr><cNvPr hidden="1"/></nvSpPr>', [Concealment.IN_PAGE]),
-        ('<spPr><noFill/></spPr><style><fillRef idx="1"/></style>', []),
+        ("box-in-merged-cell", "黒い図形または太い黒線があります（D3）", False),
+        ("thick-line", "黒い図形または太い黒線があります（B3）", False),
+        ("arrow-below-a-cell", "図形または画像があり、判定できません（B3）", True),
+        ("masking-format", "特殊な表示形式のセルがあり、判定できません（B3）", True),
+        ("name-in-a-filter", "フィルターの条件があり、判定できません", True),
     ],
 )
-def test_a_shape_counts_where_it_is_hidden_or_hides_a_value(shape, kinds):
-    corners = "<from><col>1</col><row>1</row></from><to><col>2</col><row>2</row></to>"
-    namespace = "http://schemas.openxmlformats.org/drawingml/2006/spreadsheetDrawing"
-    relation = '<Relationship Id="a" Type="x/drawing" Target="../drawings/a.xml"/>'
-    anchor = f"<twoCellAnchor>{corners}<sp>{shape}</sp></twoCellAnchor>"
-    parts = {
-        "xl/worksheets/_rels/sheet1.xml.rels": f"<Relationships>{relation}</Relationships>",
-        "xl/drawings/a.xml": f'<wsDr xmlns="{namespace}">{anchor}</wsDr>',
-    }
-    assert [finding.kind for finding in workbooks.find("評価書.xlsx", workbook(parts=parts))] == kinds
+def test_workbooks_from_outside(name, what, may_pass):
+    content = (Path(__file__).parents[1] / "outside" / f"{name}.xlsx").read_bytes()
+    assert found(content)[0].endswith(what)
+    assert is_covered(content) != may_pass
+
+
+def is_covered(content):
+    return Concealment.COVERED in {finding.kind for finding in workbooks.find("評価書.xlsx", content)}
+
+
+def edited(content, old, new):
+    output = BytesIO()
+    with ZipFile(BytesIO(content)) as source, ZipFile(output, "w") as archive:
+        parts = {name: source.read(name).decode() for name in source.namelist()}
+        parts = {name: re.sub(r"&#(\d+);", lambda code: chr(int(code[1])), text) for name, text in parts.items()}
+        assert any(old in text for text in parts.values())
+        for name, text in parts.items():
+            archive.writestr(name, text.replace(old, new))
+    return output.getvalue()
+
+
+def with_part(kind, path, text):
+    relation = f'<Relationships><Relationship Id="a" Type="x/{kind}" Target="../{path}"/></Relationships>'
+    return workbook(parts={"xl/worksheets/_rels/sheet1.xml.rels": relation, f"xl/{path}": text})
+
+
+def with_shape(shape):
+    if shape.startswith("<v:"):
+        return with_part("vmlDrawing", "drawings/a.vml", f'<xml xmlns:v="urn:schemas-microsoft-com:vml">{shape}</xml>')
+    return with_part("drawing", "drawings/a.xml", f"<wsDr><absoluteAnchor>{shape}</absoluteAnchor></wsDr>")
+
+
+def box(colour):
+    return f"<sp><spPr><solidFill>{colour}</solidFill></spPr></sp>"
+
+
+INK = '<schemeClr val="tx1"/>'
+INKED = f"<solidFill>{INK}</solidFill>"
+
+
+@pytest.mark.parametrize(
+    ("shape", "is_black"),
+    [
+        (box('<srgbClr val="262626"/>'), True),
+        (box('<sysClr val="windowText"/>'), True),
+        (box('<schemeClr val="bg2"><lumMod val="10000"/></schemeClr>'), True),
+        (box('<schemeClr val="tx1"><lumMod val="50000"/><lumOff val="50000"/></schemeClr>'), False),
+        (f'<sp><spPr/><style><fillRef idx="1">{INK}</fillRef></style></sp>', True),
+        (f'<sp><spPr/><style><fillRef idx="2">{INK}</fillRef></style></sp>', False),
+        (f'<sp><spPr><noFill/></spPr><style><fillRef idx="1">{INK}</fillRef></style></sp>', False),
+        (f"<grpSp><grpSp>{box(INK)}</grpSp></grpSp>", True),
+        (f"<grpSp><grpSpPr>{INKED}</grpSpPr><sp><spPr><grpFill/></spPr></sp></grpSp>", True),
+        (f'<cxnSp><spPr><ln w="76200"/></spPr><style><lnRef idx="1">{INK}</lnRef></style></cxnSp>', True),
+        (f'<cxnSp><spPr>{INKED}<ln w="12700">{INKED}</ln></spPr></cxnSp>', False),
+        (f"<sp><txBody><rPr>{INKED}</rPr></txBody></sp>", False),
+        ('<v:group><v:rect fillcolor="black [3213]"><br></v:rect></v:group>', True),
+        ('<v:oval><v:fill color="#000"/></v:oval>', True),
+        ('<v:line strokeweight="4mm"/>', True),
+        ('<v:shape fillcolor="black" filled="f" strokeweight=".75pt"/>', False),
+    ],
+)
+def test_a_black_shape_never_passes_and_another_cannot_be_judged(shape, is_black):
+    content = with_shape(shape)
+    (finding,) = found(content)
+    assert (is_covered(content), "判定できません" in finding) == (is_black, not is_black)
+
+
+def test_an_unreadable_sheet_does_not_let_a_black_box_pass():
+    assert is_covered(edited(with_shape(box(INK)), "</sheetData>", ""))
+
+
+@pytest.mark.parametrize(
+    "change",
+    [
+        cell("fill", PatternFill("solid", fgColor=Color(theme=1, tint=0.25))),
+        cell("fill", GradientFill(stop=("000000", "111111"))),
+        lambda sheet: sheet.conditional_formatting.add("B1:B9", FormulaRule(["1"], fill=PatternFill(bgColor="111111"))),
+    ],
+)
+def test_a_black_cell_over_a_value_never_passes(change):
+    assert is_covered(workbook(change))
+
+
+def test_a_merged_range_as_large_as_the_sheet_is_examined():
+    merge = '</sheetData><mergeCells><mergeCell ref="A2:XFD1048576"/></mergeCells>'
+    content = edited(workbook(), "</sheetData>", merge)
+    (finding,) = examine("評価書.xlsx", content, FileType.XLSX, 15).findings
+    assert finding.what == "結合したセルの下に値が残っています（B2）"
+
+
+def formatted(code, values):
+    def change(sheet):
+        for column, value in enumerate(values, 1):
+            sheet.cell(3, column, value).number_format = code
+
+    return workbook(change)
+
+
+def test_ordinary_number_formats_pass():
+    for code in (
+        '[$-411]ggge"年"m"月"d"日";@',
+        '[$-ja-JP-x-gannen]ggge"年"m"月"d"日"(aaa)',
+        r"[$-1030411]GGGE\年M\月D\日",
+        r"[$-F800]dddd\,\ mmmm\ dd\,\ yyyy",
+        '#,##0;"▲ "#,##0;"－"',
+        r"#,##0_);[Red]\(#,##0\)",
+        r'_ "¥"* #,##0_ ;_ "¥"* \-#,##0_ ;_ "¥"* "-"_ ;_ @_ ',
+        r"[<=999]000;[<=9999]000\-00;000\-0000",
+        '[DBNum3]0"か所"',
+        "[h]:mm",
+        "0.0E+00",
+    ):
+        assert found(formatted(code, [45000, -1, 0, "なし"])) == [], code
+
+
+def test_other_number_formats_cannot_be_judged():
+    for code, value in (
+        ('0;0;0;"非公開"', "山田"),
+        ("**;**;**;**", "山田"),
+        ("[White]@", "山田"),
+        ("[Color2]0", 5),
+        ('[<10]"x";0', 5),
+        ('yyyy"年●月●日"', 30000),
+        ('0;"山田"', 5),
+    ):
+        (finding,) = found(formatted(code, [value]))
+        assert "判定できません" in finding, code
+
+
+def validation(**settings):
+    return lambda sheet: sheet.add_data_validation(DataValidation("list", sqref="B2", **settings))
+
+
+def run_under_black(sheet):
+    sheet["B2"] = "この事務の担当は山田"
+    sheet["C2"].fill = BLACK
+
+
+@pytest.mark.parametrize(
+    ("change", "subject"),
+    [
+        (validation(formula1='"山田,担当"'), "入力規則"),
+        (validation(prompt="Yamada"), "入力規則"),
+        (cell("value", '=IF(TRUE,"●●","山田")'), "数式"),
+        (cell("hyperlink", "mailto:yamada@example.jp"), "リンク"),
+        (lambda sheet: sheet.defined_names.add(DefinedName("a", attr_text='"山田"')), "名前の定義"),
+        (lambda sheet: sheet.defined_names.add(DefinedName("山田", attr_text="A1")), "名前の定義"),
+        (lambda sheet: sheet.conditional_formatting.add("B2", FormulaRule(['B2="山田"'])), "条件付き書式"),
+        (lambda sheet: setattr(sheet.evenHeader.left, "text", "山田"), "ヘッダー"),
+        (lambda sheet: setattr(sheet.parent.properties, "title", "山田"), "プロパティ"),
+        (cell("font", Font(size=1)), "小さい文字"),
+        (cell("font", Font(name="Wingdings")), "記号のフォント"),
+        (cell("fill", PatternFill("darkGrid", fgColor="000000", bgColor="FFFFFF")), "網掛け"),
+        (run_under_black, "はみ出す"),
+    ],
+)
+def test_where_a_name_may_survive_a_person_decides(change, subject):
+    content = workbook(change)
+    (finding,) = found(content)
+    assert subject in finding
+    assert "判定できません" in finding
+    assert "山田" not in finding
+    assert workbooks.find("評価書.xlsx", content)[0].kind == Concealment.UNJUDGED
+
+
+def test_what_is_unknown_cannot_be_judged():
+    for content in (
+        workbook(parts={"xl/memo.txt": "山田"}),
+        workbook(parts={"xl/worksheets/sheet2.xml": "<worksheet/>"}),
+        edited(workbook(), "<sheetData>", "<memo/><sheetData>"),
+        edited(workbook(), "<sheetData>", '<sheetData memo="山田">'),
+        edited(workbook(), "見本 太郎</t>", '担当●●</t><rPh sb="2" eb="4"><t>ヤマダ</t></rPh>'),
+    ):
+        (finding,) = found(content)
+        assert "判定できません" in finding
+
+
+def test_a_shared_text_of_no_cell_is_a_finding():
+    content = workbook(parts={"xl/texts.xml": "<sst><si><t>山田</t></si></sst>"})
+    relation = '/><Relationship Id="a" Type="x/sharedStrings" Target="texts.xml"'
+    content = edited(content, 'Target="styles.xml"', f'Target="styles.xml" Id="b"{relation}/><Relationship')
+    assert found(content) == ["ファイル全体：どのセルにも表示されない文字が残っています"]
+
+
+def test_what_an_office_ordinarily_sets_is_no_finding():
+    def change(sheet):
+        sheet.print_area = "A1:B9"
+        sheet.print_title_rows = "1:1"
+        sheet.freeze_panes = "A2"
+        sheet.oddFooter.center.text = "評価書 &P / &N ページ"
+        sheet.add_table(Table(displayName="テーブル1", ref="A1:B2"))
+        sheet["A1"].hyperlink = "https://www.example.jp/privacy"
+        sheet["A3"] = '=IF(評価書!A2="担当",TEXT(TODAY(),"ggge年m月"),"")'
+        sheet["B3"].fill = BLACK
+        validation(formula1='"有,無,○"')(sheet)
+
+    assert found(edited(workbook(change), "担当</t>", '担当</t><rPh sb="0" eb="2"><t>タントウ</t></rPh>')) == []
+    assert found(edited(workbook(), "担当</t>", '3日(金)</t><rPh sb="2" eb="3"><t>キン</t></rPh>')) == []
+    assert found(with_part("printerSettings", "printerSettings/printerSettings1.bin", b"\0")) == []
+    assert found(with_part("drawing", "drawings/drawing1.xml", "<wsDr/>")) == []
 
 
 def test_the_source_rows_of_a_pivot_table_are_a_finding():

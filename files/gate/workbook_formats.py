@@ -1,0 +1,83 @@
+"""The number formats that are known to show their value."""
+
+import re
+from dataclasses import dataclass
+from enum import IntEnum
+from functools import lru_cache
+
+from files.gate.workbook_colours import BLACK, Colour
+
+_PIECE = re.compile(r'"[^"]*"|\[[^\]]*\]|[\\_*].|general|g/標準|am/pm|a/p|,+|.', re.IGNORECASE | re.DOTALL)
+_VALUE = re.compile(r"general|g/標準|[0#?@ymdhsgera]|\[(h+|m+|s+)\]")
+_CONDITION = re.compile(r"\[[<>=]+-?[\d.]+\]")
+# Words and signs beside the value, spacing, thousands or millions, a currency or locale, and kinds of numerals.
+_ORNAMENT = re.compile(r'".*"|[\\_].|\* |,,?|[^a-z]|am/pm|a/p|\[\$.*\]|\[(dbnum|natnum)\d+\]', re.DOTALL)
+_MASK = re.compile("[●○〇■□◆█×＊]|[*x]{2}")
+_INKS: dict[str, Colour] = {"[black]": BLACK, "[red]": (255, 0, 0), "[赤]": (255, 0, 0), "[blue]": (0, 0, 255)}
+
+
+class ValueKind(IntEnum):
+    """A format's sections stand in this order."""
+
+    POSITIVE = 0
+    NEGATIVE = 1
+    ZERO = 2
+    TEXT = 3
+
+
+@dataclass(frozen=True)
+class Rendering:
+    """A format shows `words` beside the value, and `ink` overrides the font's colour."""
+
+    is_plain: bool
+    is_blank: bool
+    words: str
+    ink: Colour | None
+
+
+@lru_cache(maxsize=1024)
+def rendering(code: str, kind: ValueKind) -> Rendering:
+    """Say what the format makes of a value of this kind."""
+    sections = _sections_for(code, kind)
+    pieces = [piece for section in sections for piece in section]
+    # A nought is left out, or shown as a dash, only to keep the sheet clean.
+    shows_value = kind is ValueKind.ZERO or all(any(map(_VALUE.fullmatch, section)) for section in sections)
+    return Rendering(
+        is_plain=shows_value and all(map(_is_known, pieces)),
+        is_blank=not (shows_value or pieces),
+        words=words_in("".join(pieces)),
+        ink=next((_INKS[piece] for piece in pieces if piece in _INKS), None),
+    )
+
+
+def words_in(code: str) -> str:
+    """Return the literal text of a format."""
+    words = []
+    for piece in _PIECE.findall(code.lower()):
+        is_literal = piece.startswith(('"', "\\")) or (len(piece) == 1 and not piece.isascii())
+        words.append(piece.strip('"\\') if is_literal else " ")
+    return "".join(words)
+
+
+def _sections_for(code: str, kind: ValueKind) -> list[list[str]]:
+    sections: list[list[str]] = [[]]
+    for piece in _PIECE.findall(code.lower() or "general"):
+        if piece == ";":
+            sections.append([])
+        else:
+            sections[-1].append(piece)
+    if _CONDITION.search(code):
+        return sections
+    if kind is ValueKind.TEXT and "@" in sections[-1]:
+        return sections[-1:]
+    if kind >= len(sections):
+        return sections[:1]
+    if kind is ValueKind.TEXT:  # without "@", nothing stands for the text
+        return [[piece for piece in sections[kind] if piece == "general" or not _VALUE.fullmatch(piece)]]
+    return [sections[kind]]
+
+
+def _is_known(piece: str) -> bool:
+    if _MASK.search(piece):
+        return False
+    return piece in _INKS or any(pattern.fullmatch(piece) for pattern in (_VALUE, _CONDITION, _ORNAMENT))

@@ -50,11 +50,18 @@ def start_file(
 
 @transaction.atomic
 def answer_questions(
-    version: Version, *, values: Mapping[str, Any], lock: int, actor: Actor, followers: Sequence[Version] | None = None
+    version: Version,
+    *,
+    values: Mapping[str, Any],
+    lock: int,
+    actor: Actor,
+    followers: Sequence[Version] | None = None,
+    alone: Sequence[str] = (),
 ) -> list[Version]:
     """Save answers of a draft, and return what followed it. Raises what the editors' services do.
 
     Unless `followers` are named, a 業務 is followed by its files, and a file by nothing.
+    The facts of a 業務 that `alone` names stay on its own sheet.
     """
     before = facts_of(version)
     if "starts_on" in values:
@@ -70,7 +77,8 @@ def answer_questions(
     if sentences.get(keeping) and values.get("media", version.media) in sentences.values():
         values = {**values, "media": sentences[keeping]}
     saved = _edit_activity(version, values, lock, actor)
-    followed = _carry(saved, before, facts_of(saved), followers, f"業務「{saved.name}」の変更に伴う変更", actor)
+    after = facts_of(saved) | {name: value for name, value in before.items() if name in alone}
+    followed = _carry(saved, before, after, followers, f"業務「{saved.name}」の変更に伴う変更", actor)
     if former_start and former_start != saved.started_on:
         _move_starts(saved, former_start, actor)
     if keeping:

@@ -31,7 +31,7 @@ def visible_relatives(version: Version, user: User) -> list[Version]:
 
 
 def followers_of(version: Version, question: Question, user: User) -> list[Follower]:
-    fact = _shared_fact(version, question)
+    fact = shared_fact(version, question)
     if not fact:
         return []
     said = facts_of(version)[fact]
@@ -58,7 +58,7 @@ def sharing_note(version: Version, question: Question, followers: list[Follower]
     return note
 
 
-def _shared_fact(version: Version, question: Question) -> str:
+def shared_fact(version: Version, question: Question) -> str:
     """Return the question's key in `facts_of`, or nothing where its answer stays on this sheet."""
     if isinstance(version, ActivityVersion):
         names = SHARED_FIELDS | {"collection_method": "collected_from"}

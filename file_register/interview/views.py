@@ -1,6 +1,7 @@
 """The pages of questions by which a new activity or file is filed."""
 
 from copy import copy
+from dataclasses import replace
 from typing import Any
 
 from django.forms import BaseForm, HiddenInput
@@ -16,7 +17,7 @@ from file_register import duties
 from file_register.forms import CreatePersonalFileForm
 from file_register.interview import cells, forms, services
 from file_register.interview.facts import Version
-from file_register.interview.shared_answers import followers_of, sharing_note
+from file_register.interview.shared_answers import followers_of, shared_fact, sharing_note
 from file_register.interview.steps import (
     ACTIVITY,
     FILE,
@@ -59,12 +60,9 @@ class QuestionsView(ServiceFormView):
     def is_strict(self) -> bool:
         return not self.is_released and goes_on(self.request)
 
-    def sharing_note(self, question: Question) -> str:
-        """Return the line that names the other sheets which the answer fills."""
-        return ""
-
     def noted_blocks(self) -> list[tuple[Block, str]]:
-        return [(block, self.sharing_note(block.question)) for block in self.blocks]
+        """Return each question with the line that stands under it."""
+        return [(block, "") for block in self.blocks]
 
 
 class CreateActivityView(QuestionsView):
@@ -156,7 +154,8 @@ class AnswerView(VersionView):
         return form
 
     def perform(self, form: BaseForm) -> None:
-        self.call_service(values=form.cleaned_data, lock=form.cleaned_data["lock"])
+        alone = [shared_fact(self.object, question) for question in self.answered_alone()]
+        self.call_service(values=form.cleaned_data, lock=form.cleaned_data["lock"], alone=alone)
         menu_counts.keep(self.request)
 
     def get_next_url(self, result: None) -> str:
@@ -172,9 +171,22 @@ class AnswerView(VersionView):
         # The name is known from the first page on.
         return context | {"duplicates": near_duplicates([self.object]) if self.step.page == self.kind.pages[1] else []}
 
-    def sharing_note(self, question: Question) -> str:
-        followers = followers_of(self.object, question, self.user) if self.kind is ACTIVITY else []
-        return sharing_note(self.object, question, followers)
+    def noted_blocks(self) -> list[tuple[Block, str]]:
+        """A line whose answer can be kept to this sheet is drawn by its block, beside that choice."""
+        if self.kind is FILE:
+            return super().noted_blocks()
+        noted = []
+        for block in self.blocks:
+            followers = followers_of(self.object, block.question, self.user)
+            note = sharing_note(self.object, block.question, followers)
+            if any(follower.is_open for follower in followers):
+                noted.append((replace(block, shared=note, is_alone=block.question in self.answered_alone()), ""))
+            else:
+                noted.append((block, note))
+        return noted
+
+    def answered_alone(self) -> list[Question]:
+        return [question for question in self.step.page.questions if question.key in self.request.POST.getlist("alone")]
 
 
 class ResumeView(PageMixin, View):

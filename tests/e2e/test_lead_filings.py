@@ -6,13 +6,15 @@ import pytest
 from playwright.sync_api import expect
 
 from history.writing import SYSTEM
-from organization.models import Ward
+from organization.models import Department, Ward
+from registry.procedure import filings
 from tests.e2e.access import axe_findings
 from tests.e2e.filing import downloaded, field, fill
 from tests.e2e.leading import Walk, follow
 from tests.e2e.test_moving_in import PASSWORD, today
 from tests.e2e.test_small_town import answer_the_questions, town
 from tests.printing.papers import fold, text_of
+from tests.registry.factories import activity_draft
 
 __all__ = ["town"]
 pytestmark = pytest.mark.sweep
@@ -37,7 +39,10 @@ def approve_and_register(ward, seen):
     """The office's walk, and the head's loads."""
     head = take_task(ward.window("shuno-kacho"))
     expect(head.page.get_by_role("article", name="業務登録票")).to_contain_text(seen)
-    expect(head.page.get_by_role("navigation", name="様式")).to_contain_text(FILE)
+    other_tab = ward.window("shuno-kacho")
+    other_tab.goto(head.page.url)
+    follow(other_tab.get_by_role("navigation", name="様式").get_by_role("link", name=FILE))
+    expect(other_tab.get_by_role("article", name="単票")).to_contain_text(seen)
     assert axe_findings(head.page) == []
     head.next("承認")
     office = take_task(ward.window("kokai-tanto"))
@@ -46,7 +51,7 @@ def approve_and_register(ward, seen):
 
 
 @pytest.mark.quick
-def test_an_activity_with_its_file_is_published_in_fourteen_screens_and_changed_in_eleven(ward):
+def test_an_activity_with_its_file_is_published_in_fourteen_screens_and_changed_in_twelve(ward):
     Ward.objects.get().store_as(SYSTEM, action="edit_master", reason="見本", head_approves_filings=True)
     clerk = Walk(page := ward.window("shuno-tanto"))
     clerk.start("個人情報を扱う業務を始める")
@@ -86,7 +91,35 @@ def test_an_activity_with_its_file_is_published_in_fourteen_screens_and_changed_
     clerk.next("次へ")
     clerk.next("承認依頼")
     office, heads = approve_and_register(ward, "電話番号")
-    assert clerk.loads + heads + office.loads <= 11
+    assert clerk.loads + heads + office.loads <= 12
+
+
+@pytest.mark.parametrize("has_scripts", [True, False])
+def test_the_comments_of_a_return_are_answered_on_their_cells(ward, has_scripts):
+    def check(page):
+        if has_scripts:
+            assert axe_findings(page) == []
+
+    department = Department.objects.get(name="収納課", valid_to=None)
+    filings.submit(activity_draft(department, name=ACTIVITY), actor=SYSTEM)
+    page = take_task(ward.window("kokai-tanto", java_script_enabled=has_scripts)).page
+    follow(page.get_by_role("link", name="差戻し"))
+    for label in ("業務の目的", "収集の方法"):
+        page.locator("summary", has_text=label).click()
+        fill(page, {f"{label}へのコメント": "具体的に記載してください。"})
+    check(page)
+    follow(page.get_by_role("button", name="差戻し"))
+
+    clerk = take_task(page := ward.window("shuno-tanto", java_script_enabled=has_scripts))
+    check(page)
+    page.get_by_role("textbox", name="業務の目的").fill("助成金を支給するため")
+    follow(page.get_by_role("button", name="修正を保存"))
+    expect(page.locator("#cell-purpose")).to_contain_text("対応済")
+    page.locator("summary", has_text="修正せずに回答").click()
+    fill(page, {"修正しない理由": "要綱のとおりです。"})
+    follow(page.get_by_role("button", name="回答を保存"))
+    check(page)
+    clerk.next("提出")
 
 
 def test_the_only_officer_of_a_town_publishes_a_file_in_six_pages(town):

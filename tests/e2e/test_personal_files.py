@@ -49,7 +49,7 @@ def draft(clerk):
     fill(clerk, ENTRY)
     clerk.get_by_label("含まない").first.check()
     follow(clerk.get_by_role("button", name="次へ"))
-    follow(clerk.get_by_role("link", name="キャンセル"))
+    follow(clerk.get_by_role("link", name=NAME, exact=True))
     expect(heading(clerk)).to_have_text(NAME)
 
 

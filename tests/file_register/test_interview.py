@@ -100,6 +100,7 @@ def test_an_answer_that_is_changed_reaches_the_drafted_file_unless_that_says_oth
     page = open_page(clerk, "answer_activity", activity, "items")
     assert ("「記録範囲」にも反映します" in page.text, "「記録項目」にも反映します" in page.text) == (True, False)
     assert "保存に伴い" not in send(clerk, page, subjects="受給者", items="氏名、住所").text
+    send(clerk, open_page(clerk, "answer_activity", activity, "items"), subjects="世帯員", alone="subjects")
     page = send(clerk, open_page(clerk, "answer_activity", activity, "keeping"), persons="900人", keeping="manual")
     file = PersonalFileVersion.objects.get()
     assert (file.scope, file.items, file.kind, file.file.counts.get().text) == ("受給者", "氏名", "manual", "900人")

@@ -219,3 +219,11 @@ def test_no_page_of_a_draft_leads_to_the_full_editor(clerk, department, make):
     draft = make(department)
     for url in (filings.page_of(draft), url_for("submit", draft), reverse("home")):
         assert url_for("edit", draft) not in clerk.get(url).text
+
+
+@DRAFTS
+def test_a_cell_that_somebody_else_has_saved_shows_both_answers(clerk, department, make):
+    page = clerk.get(url_for("edit_cell_of", make(department), "items"))
+    send(clerk, page, items="氏名", **CATEGORIES)
+    refused = send(clerk, page, items="住所", **CATEGORIES)
+    assert [(row.before, row.after) for row in refused.context["differences"]] == [("氏名", "住所")]

@@ -175,6 +175,7 @@ REGISTERS = ["activity", "file", *KINDS]
 def test_the_department_gives_the_day_of_a_change_and_the_office_is_proposed_it(ward):
     clerk = Visitor(ward.clerk)
     page = press(clerk, clerk.open(timeline_of(ward.version).url(ward.version)), "内容が変わる")
+    page = press(clerk, page, "変更：要配慮個人情報")
     page = send(clerk, page, has_sensitive="True", starts_on=format_date(FEBRUARY), reason=WHY)
     assert f"効力発生の希望日 {format_date(FEBRUARY)}" in text(page).replace("希望日令", "希望日 令")
     send(clerk, page)

@@ -71,7 +71,7 @@ def cells_of(
             raise refusal from error
         raise
     # A sheet that nests rows on paper, or has an annex, lists them flat as `cells`.
-    cells = [Cell(row) for row in context.get("cells", context["rows"])]
+    cells = [Cell(row) for row in context.get("cells") or context["rows"]]
     heading = context["sheet"]
     return SheetCells(sheet.code, heading["form_label"], heading["title"], context.get("end", ""), cells)
 

@@ -37,7 +37,9 @@ class IntentionForm(WardForm):
     """何をしますか."""
 
     kind = forms.MultipleChoiceField(
-        label="予定していること", choices=lambda: [one[:2] for one in options()], widget=forms.CheckboxSelectMultiple
+        label="予定していること",
+        choices=lambda: [option[:2] for option in options()],
+        widget=forms.CheckboxSelectMultiple,
     )
 
 

@@ -110,8 +110,8 @@ def followers(
     fills_earlier: bool = False,
 ) -> dict[RecordVersion, list[Question]]:
     """The other sheets of `records` for which `record` answers some of `questions`, each with these."""
-    others = [one for one in records if one != record and (fills_earlier or one.position > record.position)]
-    shared = {one: [question for question in questions if follows(one, record, question)] for one in others}
+    others = [other for other in records if other != record and (fills_earlier or other.position > record.position)]
+    shared = {other: [question for question in questions if follows(other, record, question)] for other in others}
     return {one: its for one, its in shared.items() if its}
 
 
@@ -162,7 +162,11 @@ def steps_of(records: Sequence[RecordVersion]) -> list[Step]:
     for at, record in enumerate(records):
         for page in pages_of(record):
             applying = [one for one in page.questions if applies(one, record, records)]
-            own = [one for one in applying if not any(_is_answered_by(record, other, one) for other in records[:at])]
+            own = [
+                question
+                for question in applying
+                if not any(_is_answered_by(record, other, question) for other in records[:at])
+            ]
             # The company is asked about beside its name. The page is for a name that came by another way.
             if own and not (page.slug == COMPANY and own[0].answer(record)):
                 steps.append(Step(record, page, own, records))

@@ -4,6 +4,7 @@ from django.urls import URLPattern, path, register_converter
 
 from records.contracts.services.partners import PARTNER
 from records.contracts.views import contracts, partners, renewals, successions, supervision, supervision_files
+from records.filings.views import cells, changes
 from records.importing import views as migration
 from records.interview import views as interview
 from records.papers.views import clauses, paper_parts, papers, supplements
@@ -76,6 +77,9 @@ urlpatterns = [
         path("proposals/<int:pk>/filing.txt", filing.export_filing_text, name="export_filing_text"),
         path("proposals/<int:pk>/filing.docx", filing.export_filing_word, name="export_filing_word"),
         path("proposals/<int:pk>/records/new/", proposals.AddRecordView.as_view(), name="add_record"),
+        path("proposals/<int:pk>/comments/reply/", cells.ReplyView.as_view(), name="answer_comments"),
+        path("records/<kind:kind>/<int:pk>/draft/", cells.open_sheet, name="open_sheet"),
+        path("records/<kind:kind>/<int:pk>/cell/", cells.answer_cell, name="answer_cell"),
         path("records/<kind:kind>/<int:pk>/edit/", editor.edit_record, name="edit_record"),
         path("records/<kind:kind>/<int:pk>/autosave/", editor.autosave_record, name="autosave_record"),
         path("records/<kind:kind>/<int:pk>/discard/", editor.discard_buffer, name="discard_buffer"),
@@ -86,7 +90,7 @@ urlpatterns = [
         path("records/<kind:kind>/<int:pk>/sheet.pdf", records.print_record, name="print_record"),
         path("records/<kind:kind>/print/", lists.RecordListView.as_view(), name="print_records"),
         path("records/<kind:kind>/<int:pk>/remove/", editor.remove_record, name="remove_record"),
-        path("records/<kind:kind>/<int:pk>/revise/", records.ReviseRecordView.as_view(), name="revise_record"),
+        path("records/<kind:kind>/<int:pk>/revise/", changes.ReviseRecordView.as_view(), name="revise_record"),
         path("records/<kind:kind>/<int:pk>/ending/", endings.AnswerEndingView.as_view(), name="answer_ending"),
         path("records/<kind:kind>/<int:pk>/correct/", records.CorrectRecordView.as_view(), name="correct_record"),
         path("records/<kind:kind>/<int:pk>/refresh/", records.RefreshRecordView.as_view(), name="refresh_record"),

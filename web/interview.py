@@ -1,4 +1,4 @@
-"""What every interview has: pages of plain questions over an editor's form, and the lines of 回答の確認.
+"""What every interview has: pages of plain questions over an editor's form.
 
 A file in fixtures/ declares the pages and questions; the head of fixtures/interview.toml explains their attributes.
 """
@@ -90,22 +90,6 @@ class Block:
     @property
     def all_fields(self) -> list[BoundField]:
         return [*self.fields, *self.more]
-
-
-@dataclass(frozen=True)
-class Answer:
-    """`text` is empty while it is unanswered; `before` is None unless last time's differs."""
-
-    label: str
-    text: str
-    before: str | None
-    url: str
-    is_printed: bool = False
-    doubt: str = ""  # a word among the sheet's items that speaks against it
-
-    @property
-    def is_open(self) -> bool:
-        return self.text == "未確認" or not (self.text or self.before)
 
 
 @cache

@@ -1,7 +1,7 @@
 """The actions whose outcome is notified to whoever asked and to the row's departments (notices/outcomes.py)."""
 
 from collections.abc import Mapping
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 
 from common.publication import PENDING
 from organization.permissions.states import SUBMITTED, WAITING
@@ -62,6 +62,7 @@ _ENTRY = Subject(
     "file_register.PublicEntry", "個人情報ファイル「{row.version.name}」", ("version.department",), _FILE_PAGE
 )
 _PROPOSAL = Subject("records.Proposal", "案件「{row.title}」", ("owner",), ("view_proposal", "pk"))
+_RETURNED = replace(_PROPOSAL, page=("resume_proposal", "pk"))
 _USE = Subject(
     "records.OutOfPurposeUseVersion",
     "案件「{row.proposal.title}」",
@@ -124,8 +125,8 @@ OUTCOMES: dict[str, Outcome] = {
         _ENTRY, "の公表が終了しました。", changes="removed_on", before_upload=f"の消除が登録されました。{PENDING}"
     ),
     "approve_proposal": Outcome(_PROPOSAL, "を課長が承認し、情報公開課に提出しました。"),
-    "send_back_proposal": Outcome(_PROPOSAL, "を課長が差し戻しました。", task="drafts"),
-    "return_proposal": Outcome(_PROPOSAL, "を情報公開課が差し戻しました。", task="drafts"),
+    "send_back_proposal": Outcome(_RETURNED, "を課長が差し戻しました。", task="drafts"),
+    "return_proposal": Outcome(_RETURNED, "を情報公開課が差し戻しました。", task="drafts"),
     "accept_proposal": Outcome(_PROPOSAL, "が受理されました。", to="accepted"),
     "withdraw_proposal": Outcome(_PROPOSAL, "が取り下げられました。", handlers=_REVIEWERS),
     "schedule_proposal": Outcome(_PROPOSAL, "が、審議会の会議の議題になりました。"),

@@ -129,7 +129,7 @@ class ValuesOfFormerCompany(RecordRule):
             f"{labels_of(names)}が、前の委託先「{former}」の記録票と同じです。"
             f"「{row.partner_name}」の内容かどうかを確認し、異なる場合は修正してください。"
         )
-        remedies = [remedy("記録票を編集", "edit_record", row, self.kind)]
+        remedies = [remedy("記録票を編集", "open_sheet", row, self.kind)]
         if row.valid_from:
             remedies = [
                 remedy("変更の案件を作成", "revise_record", row, self.kind),

@@ -155,7 +155,8 @@ class PageForm:
         if partner not in self.alone:
             sheets += [other for other, shared in following.items() if partner in shared]
         for sheet in sheets:
-            if isinstance(sheet, OutsourcingVersion) and (sheet.is_change or has_company_values(sheet)):
+            is_change = sheet.is_change or sheet.valid_from is not None  # a 変更 starts on the accepted sheet
+            if isinstance(sheet, OutsourcingVersion) and (is_change or has_company_values(sheet)):
                 company_question.ask_company(self.form, sheet, script.questions()["company"].example)
                 return
 

@@ -148,7 +148,7 @@ class Step:
 
     @property
     def has_unconfirmed(self) -> bool:
-        return any(one.url.startswith(self.url) for one in unconfirmed_of(self.record, self.records))
+        return any(answer.page == self.page.slug for answer in unconfirmed_of(self.record, self.records))
 
     @property
     def is_done(self) -> bool:

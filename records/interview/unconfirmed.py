@@ -5,11 +5,10 @@ import unicodedata
 from collections.abc import Sequence
 from typing import NamedTuple
 
-from django.urls import reverse
-
 from common.values import counts
+from records.filings.links import question_url
 from records.interview import stored
-from records.interview.script import page_url, pages_of
+from records.interview.script import pages_of
 from records.models import RecordVersion
 from records.sheets.data_categories import FIELDS as CATEGORIES
 from records.sheets.kinds import kind_of
@@ -28,6 +27,7 @@ class Unconfirmed(NamedTuple):
     label: str
     check: str
     url: str
+    page: str = ""  # the slug of the interview's page that asks it
 
 
 def _is_unknown(sentence: str) -> bool:
@@ -48,21 +48,21 @@ def unconfirmed_of(record: RecordVersion, records: Sequence[RecordVersion]) -> l
     if record.is_end:
         return []
     kind, found, own = kind_of(record), [], set()
-    asked: dict[str, tuple[str, str]] = {}  # by field: the check and the URL of its question
+    asked: dict[str, tuple[str, str]] = {}  # by field: the check and the page of its question
     for page in pages_of(record):
-        url = f"{page_url(record, page)}?checking=1"
         for question in page.questions:
-            asked |= dict.fromkeys(question.names(record), (question.check, url))
+            asked |= dict.fromkeys(question.names(record), (question.check, page.slug))
             answer = question.answer(record)
             own.add(typed := question.own_words(answer))
             is_skipped = question.optional and record.answers and not answer and question.may_call_for_more(records)
             if is_skipped or stored.UNCONFIRMED in answer or says_unknown(typed):
-                found.append(Unconfirmed(question.label, question.check, url))
-    editor = reverse("edit_record", args=[kind, record.pk])
+                url = question_url(record, question=question.key)
+                found.append(Unconfirmed(question.label, question.check, url, page.slug))
     for name in kind.editable:
         value = record.serializable_value(name)
         lines = {*value.splitlines()} - own if isinstance(value, str) else ()
         is_pending = name == "volume" and value.strip() in counts.UNKNOWN
         if is_pending or (name in CATEGORIES and not value) or any(map(says_unknown, lines)):
-            found.append(Unconfirmed(kind.label_of(name), *asked.get(name, ("", f"{editor}?field={name}#id_{name}"))))
+            check, slug = asked.get(name, ("", ""))
+            found.append(Unconfirmed(kind.label_of(name), check, question_url(record, field=name), slug))
     return found

@@ -25,6 +25,7 @@ from records.interview.forms import PageForm
 from records.interview.script import pages_of
 from records.interview.start_forms import NEW_ACTIVITY, BusinessForm, IntentionForm, options
 from records.interview.steps import Step, applies, resume_url, steps_of
+from records.interview.warnings import warn_of_sentences, warn_of_spare_sheets
 from records.models import Partner, Proposal, RecordVersion
 from records.planning.forms import INTENTIONS, OwnActivityField
 from records.planning.services.planning import started_with
@@ -32,7 +33,6 @@ from records.planning.views import procedures
 from records.proposals.progress import hand_on_url
 from records.proposals.services.copying import files_to_copy
 from records.proposals.views.base import PROPOSALS, records_of
-from records.review.checks.procedures import chosen_for
 from records.review.comparing import text_of
 from records.review.examples import examples
 from records.sheets.kinds import KINDS, OUTSOURCING, RecordKind, kind_of
@@ -147,7 +147,7 @@ def answer_questions(
             before = records
             records = record.proposal.records()
             warn_of_duplicates(request, before, records)
-            _warn_of_spare_sheets(request, record, records)
+            warn_of_spare_sheets(request, record, records)
             check_url = partial(hand_on_url, request.user, record.proposal, records)
             return go_to(request, next_url(request, Step(record, page, ()), steps_of(records), check_url))
     names = [name for name in asked.names if name in _WITH_EXAMPLES]
@@ -180,19 +180,7 @@ def _as_released(questions: Sequence[script.Question], data: QueryDict) -> list[
 
 def _save(request: SignedInRequest, asked: PageForm) -> None:
     remaining = services.answer_questions(asked.record, **asked.arguments(), actor=request.user, adds_sheets=True)
-    for label in remaining:
-        messages.warning(
-            request,
-            f"「{label}」の回答を変更しました。修正した文や資料に、以前の内容が残っていないか確認してください。",
-        )
-
-
-def _warn_of_spare_sheets(request: SignedInRequest, before: RecordVersion, records: Sequence[RecordVersion]) -> None:
-    """An answer that is taken back removes no sheet: somebody may have written in it."""
-    called = {*chosen_for(before)} & {*map(kind_of, records)}
-    for kind in called - {kind for one in records for kind in chosen_for(one)}:
-        words = "不要な場合は、「回答の確認」で「この記録票を削除」を押してください。"
-        messages.warning(request, f"回答を変更しましたが、{kind.label}は残っています。{words}")
+    warn_of_sentences(request, remaining)
 
 
 def _last_time(asked: PageForm) -> list[tuple[str, str]]:

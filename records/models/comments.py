@@ -44,6 +44,8 @@ class ReviewComment(AboutPart, TrackedModel):
     wording = models.TextField("コメント時の記載", blank=True)
     state = models.CharField("状態", max_length=10, choices=CommentState, default=CommentState.UNDER_REVIEW)
     written_by = models.ForeignKey(User, models.PROTECT, related_name="+", verbose_name="記入者")
+    written_on = models.DateField("記入日", null=True, blank=True)
+    reply = models.TextField("修正しない理由", blank=True, validators=[reason_text])
 
     objects = CommentQuerySet.as_manager()
 

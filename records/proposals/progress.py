@@ -15,6 +15,7 @@ from organization.paper_approvals import SKIPPED
 from records.contracts import yearly_contracts
 from records.contracts.companies import last_of_company, last_of_former_company
 from records.contracts.services import contracts
+from records.filings.links import part_url
 from records.models import CommentState, Confirmation, OutsourcingVersion, Paper, Proposal, RecordVersion, ReviewComment
 from records.proposals.presenting import Card
 from records.proposals.self_approvals import OWN_FILINGS, self_approver_of
@@ -87,9 +88,11 @@ def after_saving(user: User, record: RecordVersion) -> str:
 
 
 def hand_on_url(user: User, proposal: Proposal, records: Sequence[RecordVersion]) -> str:
-    """回答の確認, for those who may hand the draft on; else its page."""
+    """回答の確認, for those who may edit the draft; else its page."""
     actions = open_actions(user, proposal, records)
-    return reverse(next((action for action in HANDING_ON if action in actions), "view_proposal"), args=[proposal.pk])
+    if "request_approval" in actions:
+        return reverse("request_approval", args=[proposal.pk])
+    return reverse("submit_proposal" if "edit_proposal" in actions else "view_proposal", args=[proposal.pk])
 
 
 def _open_comments(proposal: Proposal) -> list[ReviewComment]:
@@ -171,21 +174,21 @@ class Progress:
             note = f"{name}は、{UNTOUCHED}"
         else:
             return Step(title, done=True, note=name)
-        is_asked = card.missing and card.record not in self.unsaved
-        url = self._url("resume_proposal") if is_asked else editor_url(card.record)
+        url = self._url("resume_proposal") if card.missing else part_url(card.record)
+        if card.record in self.unsaved:  # only the editor in which it was typed has it
+            url = editor_url(card.record)
         return Step(title, note=note, button=Button("記録票を入力", url) if self.may_edit else None)
 
     def _return(self) -> Iterator[Step]:
         if not (self.is_draft and self.proposal.return_reason):
             return
         comments = _open_comments(self.proposal)
-        parts = [one.record or one.paper or self.proposal for one in comments] or [*self.records, self.proposal]
         is_edited = edited_since_return(self.proposal)
         yield Step(
             "差戻しへの対応",
             done=is_edited,
             note=f"未対応のコメントが{len(comments)}件あります。" if comments else "差戻しの理由を確認して修正します。",
-            button=Button("修正", editor_url(parts[0])) if self.may_edit else None,
+            button=Button("修正", self._url("resume_proposal")) if self.may_edit else None,
         )
 
     def _papers(self) -> Iterator[Step]:

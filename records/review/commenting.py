@@ -121,8 +121,11 @@ def take_typed_reason(session: SessionBase, proposal: Proposal) -> str:
 
 def as_reason(comments: Iterable[ReviewComment]) -> str:
     """The comments of the review as the reason of a 差戻し: part by part, each led by the name of its field."""
+    return reason_lines(comment for comment in comments if comment.state == CommentState.UNDER_REVIEW)
+
+
+def reason_lines(comments: Iterable[ReviewComment]) -> str:
     parts: dict[str, list[str]] = {}
-    for one in comments:
-        if one.state == CommentState.UNDER_REVIEW:
-            parts.setdefault(one.part_words, []).append(f"・{one.place}：{one.text}")
+    for comment in comments:
+        parts.setdefault(comment.part_words, []).append(f"・{comment.place}：{comment.text}")
     return "\n".join(line for words, lines in parts.items() for line in [words, *lines] if line)

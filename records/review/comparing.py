@@ -38,19 +38,19 @@ def compared(record: RecordVersion) -> dict[str, Compared]:
     return between(before, record) if before else {}
 
 
-def mended(proposal: Proposal, records: Sequence[RecordVersion]) -> dict[RecordVersion, dict[str, Compared]]:
-    """差戻し後の修正: of each sheet, by field, what was written anew since its reviewer gave the file back.
+def as_returned(proposal: Proposal, records: Sequence[RecordVersion]) -> dict[RecordVersion, RecordVersion]:
+    """Return each sheet as it stood when its reviewer last gave it back.
 
     The office never saw what a head gave back within the department. One statement for each kind of sheet.
     """
     returns = ["return_proposal"] if proposal.status == Status.SUBMITTED else ["return_proposal", "send_back_proposal"]
     returns.append("reopen_proposal")
-    found: dict[RecordVersion, dict[str, Compared]] = {}
+    found: dict[RecordVersion, RecordVersion] = {}
     for model in {type(record) for record in records}:
         sheets = {record.pk: record for record in records if type(record) is model}
         trail = model.history.filter(id__in=sheets, action__in=returns).order_by("history_id")
         last = {line.id: line.instance for line in trail}
-        found |= {sheets[pk]: between(returned, sheets[pk]) for pk, returned in last.items()}
+        found |= {sheets[pk]: returned for pk, returned in last.items()}
     return found
 
 

@@ -9,7 +9,6 @@ from datetime import date
 from typing import Any
 
 from common import regime
-from records.sheets.kinds import kind_of
 from registry.kinds import SENSITIVE_WORDS, ItemKind
 from registry.models import ActivityVersion
 
@@ -22,11 +21,6 @@ _ITEMS = ("items", "provided_items", "received_items", "kinds_other")
 def items_of(record: Any) -> str:
     """All that the record says of its items, whatever its kind."""
     return unicodedata.normalize("NFKC", " ".join(getattr(record, name, "") for name in _ITEMS))
-
-
-def unprinted(record: Any) -> tuple[str, ...]:
-    """Those of FIELDS that its sheet has no box for."""
-    return FIELDS[:1] if kind_of(record).has_grounds else FIELDS
 
 
 def suggestions(record: Any) -> dict[str, str]:

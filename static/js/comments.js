@@ -1,6 +1,7 @@
 // comments.js — a reviewer clicks a field of the official sheet and comments on it there.
 //
 //   [data-comment-url]        around a sheet; with &box=x it answers the form for the sheet's field x
+//   a[data-comment-link]      in a sheet's margin: the same for one cell
 //   dialog#comment-dialog     takes that form
 //   [data-returning]          the form of a 差戻し: the comment leads back to it, with the reason typed so far
 import { markSaved } from "./guard.js";
@@ -13,16 +14,19 @@ const fetchForm = async (url) => {
   return response.status === 200 ? response.text() : "";
 };
 
-document.addEventListener("click", async ({ target }) => {
+document.addEventListener("click", async (event) => {
+  const { target } = event;
   if (target.closest("[data-close]")) {
     dialog.close();
     dialog.replaceChildren(); // a cancelled text must not hold up leaving the page
     return;
   }
   const box = target.closest("[data-comment-url] .sheet [data-field]");
-  if (!box || !getSelection().isCollapsed) return;
-  const page = box.closest("[data-comment-url]").dataset.commentUrl;
-  const form = await fetchForm(`${page}&box=${encodeURIComponent(box.dataset.field)}`).catch(() => "");
+  const link = target.closest("[data-comment-link]");
+  if (!link && (!box || !getSelection().isCollapsed)) return;
+  event.preventDefault();
+  const page = link?.href ?? box.closest("[data-comment-url]").dataset.commentUrl;
+  const form = await fetchForm(link ? page : `${page}&box=${encodeURIComponent(box.dataset.field)}`).catch(() => "");
   if (!form) {
     location.assign(page); // the page with all fields, or the reason why there is none
     return;

@@ -87,11 +87,13 @@ def create_proposal(page: Page, title: str) -> None:
 
 
 def add_records(page: Page, kind: str, businesses: list[str]) -> None:
-    """From the page 記録票の追加 to the editor of the first sheet."""
+    """From the page 記録票の追加 to the editor of the first sheet, which only its URL opens."""
     page.get_by_label(kind).check()
     for business in businesses:
         page.get_by_label(business).check()
     page.get_by_role("button", name="追加").click()
+    page.wait_for_url("**/questions/**")
+    page.goto(re.sub("questions/.*", "edit/", page.url))
     expect(page.get_by_role("heading", name="印刷プレビュー")).to_be_visible()
 
 
@@ -114,6 +116,16 @@ def save(page: Page) -> None:
     """保存, and wait for the word that it was done."""
     page.get_by_role("button", name="保存", exact=True).click()
     expect(page.locator(".messages")).to_contain_text("保存しました")
+
+
+def mend_purpose(page: Page, text: str) -> None:
+    """From the page of a returned linkage through its cell to 承認依頼."""
+    page.get_by_role("link", name="編集", exact=True).first.click()
+    page.get_by_role("link", name="電算結合の目的").click()
+    field(page, "何のために行いますか").fill(text)
+    save(page)
+    page.get_by_role("button", name="承認依頼").click()
+    page.wait_for_url(re.compile(r"/proposals/\d+/$"))
 
 
 def file_collection(page: Page, **changes: str) -> None:

@@ -10,12 +10,11 @@ from tests.e2e.filing import (
     COLLECTION_TITLE,
     PURPOSE,
     accept_for_the_council,
-    field,
     file_collection,
+    mend_purpose,
     open_waiting,
     paper,
     printed,
-    save,
     sign_in,
     state,
     take_step,
@@ -42,12 +41,7 @@ def test_from_the_first_page_to_three_decided_papers(ward):
     open_waiting(clerk, COLLECTION_TITLE)
     expect(clerk.get_by_text(RETURN_REASON)).to_be_visible()
     expect(state(clerk)).to_contain_text("差戻し")
-    clerk.get_by_role("link", name="編集", exact=True).first.click()
-    clerk.get_by_label("も同じ内容にする").check()
-    field(clerk, "電算結合の目的").fill(PURPOSE)
-    save(clerk)
-    clerk.get_by_role("button", name="保存して案件に戻る").click()
-    take_step(clerk, "承認依頼")
+    mend_purpose(clerk, PURPOSE)
     approve(head)
 
     open_waiting(office, COLLECTION_TITLE)

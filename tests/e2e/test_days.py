@@ -23,10 +23,9 @@ from tests.e2e.filing import (
     PURPOSE,
     accept_for_the_council,
     create_proposal,
-    field,
+    mend_purpose,
     open_from_the_menu,
     open_waiting,
-    save,
     sign_in,
     sign_out,
     state,
@@ -51,11 +50,7 @@ def test_the_clerk_mends_a_returned_file_answers_for_a_period_reports_an_inciden
 
     open_waiting(page, COLLECTION_TITLE)
     expect(page.get_by_text(REASON)).to_be_visible()
-    page.get_by_role("link", name="編集", exact=True).first.click()
-    field(page, "電算結合の目的").fill(PURPOSE)
-    save(page)
-    page.get_by_role("button", name="保存して案件に戻る").click()
-    take_step(page, "承認依頼")
+    mend_purpose(page, PURPOSE)
 
     open_from_the_menu(page, "ホーム")
     folded = task_row(page, "事業の継続を回答する").locator("summary")  # behind an older finding of 台帳の点検

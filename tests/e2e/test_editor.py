@@ -46,7 +46,6 @@ def test_the_sheet_follows_the_typing(ward, editor):
     expect(box(editor, "purpose")).to_have_text("預金調査")
     expect(box(editor, "linked_on")).to_contain_text("令和4年6月")
     expect(editor.locator('.sheet [data-field="activity_number"]')).to_have_text([*"0701", "", *"01", ""])
-    ward.picture(editor, "record-editor")
 
 
 def test_what_is_typed_before_the_scripts_have_come_is_shown_and_kept_too(ward, draft):

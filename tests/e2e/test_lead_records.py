@@ -1,4 +1,4 @@
-"""From the home page a clerk files a 電算結合 by the interview; the head comments and approves."""
+"""From the home page a clerk files a 電算結合 by the interview; the head returns it, and approves it mended."""
 
 import re
 
@@ -57,7 +57,7 @@ def test_a_clerk_files_a_linkage_in_eight_pages_and_the_head_sees_every_answer(w
     go_on()
 
     expect(page.get_by_role("region", name="提出前の点検")).to_contain_text("1件 未確認")
-    checked = page.locator(".answers dd .said, .answers dd .chip").all_inner_texts()
+    checked = page.locator(".ans > dl dd > span").all_inner_texts()
     assert {"約20,000人", *CHOICES[0].values(), *CHOICES[1].values()} <= {one.strip() for one in checked}
     walk.next("承認依頼")
     assert walk.loads <= 8
@@ -68,7 +68,10 @@ def test_a_clerk_files_a_linkage_in_eight_pages_and_the_head_sees_every_answer(w
 
     head = ward.window("shuno-kacho")
     head.goto(f"/proposals/{proposal.pk}/approve/")
-    assert head.locator(".answers dd .said, .answers dd .chip").all_inner_texts() == checked
+    assert head.locator(".ans > dl dd > span").all_inner_texts() == checked
+    head.get_by_role("link", name="結合年月日").click()
+    head.get_by_label("結合年月日へのコメント").fill("4月からで間違いありませんか。")
+    follow(head.get_by_role("button", name="コメントを保存"))
     follow(head.get_by_role("link", name="差戻し", exact=True))
     fill(head, {"理由": REASON})
     with_the_pointer(head.locator('.sheet [data-field="purpose"]'))
@@ -76,6 +79,21 @@ def test_a_clerk_files_a_linkage_in_eight_pages_and_the_head_sees_every_answer(w
     head.get_by_role("button", name="コメントを保存").click()
     expect(head.get_by_role("region", name="1　電算結合記録票")).to_contain_text(COMMENT)
     expect(field(head, "理由")).to_have_value(re.compile(f"電算結合の目的：{COMMENT}\n{REASON}$"))
+
+    follow(head.get_by_role("button", name="差戻し", exact=True))
+
+    page.goto(f"/proposals/{proposal.pk}/resume/")
+    page.locator("#cell-linked_on summary").click()
+    page.locator("#cell-linked_on").get_by_label("修正しない理由").fill("相手方に確認済みです。")
+    follow(page.get_by_role("button", name="回答を保存"))
+    expect(page.get_by_role("link", name="コメントに対応（残り1件）")).to_be_visible()
+    plain = ward.window("shuno-tanto", java_script_enabled=False)
+    plain.goto(f"/proposals/{proposal.pk}/resume/")
+    purpose = plain.get_by_role("textbox", name="電算結合の目的")
+    expect(purpose).to_be_focused()
+    purpose.fill("区税の滞納者の預貯金を照会する。")
+    follow(plain.get_by_role("button", name="修正を保存"))
+    follow(plain.get_by_role("button", name="承認依頼"))
 
     head.goto(proposal.get_absolute_url())
     take_step(head, "承認")

@@ -71,7 +71,7 @@ def test_the_whole_filing_without_scripts(ward):
 def test_the_sheet_stands_beside_the_fields_without_scripts(ward):
     page = ward.window("shuno-tanto", java_script_enabled=False)
     file_collection(page)
-    page.get_by_role("link", name="編集", exact=True).first.click()
+    page.goto(page.get_by_role("link", name="編集", exact=True).first.get_attribute("href") + "../edit/")
     expect(page.locator('.sheet [data-field="purpose"]')).to_have_text(PURPOSE)
     field(page, "結合年月日").fill("令和4年2月30日")
     page.get_by_role("button", name="保存", exact=True).click()

@@ -10,13 +10,12 @@ from playwright.sync_api import expect
 from common.wareki import format_date
 from records.models import OutsourcingVersion, Paper
 from tests.e2e.drafts import WINDOW_WORK, outsourcing_in_force
-from tests.e2e.filing import accept_for_the_council, field, fill, heading, open_waiting, save, state, take_step
+from tests.e2e.filing import accept_for_the_council, fill, open_waiting, save, state, take_step
 from tests.printing.papers import fold, poppler, text_of
 
 pytestmark = pytest.mark.sweep
 
 
-TITLE = "軽自動車税に関する業務に係る外部委託の一部変更について"
 ADDED = "＜追加する業務＞\n(1)軽自動車税の証明書発行手数料の領収・領収書の発行（窓口・郵送）"
 WORK = f"＜現行の業務＞\n{WINDOW_WORK}\n{ADDED}"
 SINCE = "令和4年4月1日から効力のある記録票の内容からの変更箇所"
@@ -49,29 +48,20 @@ def test_from_the_record_in_force_to_the_decision_of_its_change(ward):
     clerk.goto(before.get_absolute_url())
     clerk.get_by_text("変更する", exact=True).click()
     clerk.get_by_role("link", name="変更の案件を作成").click()
-    clerk.get_by_label("委託内容", exact=True).check()
-    fill(clerk, {"変更する日": "R7.3.1", "件名": TITLE, "理由": REASON})
+    clerk.get_by_role("link", name="委託内容").click()
+    fill(clerk, {"どの作業を委託しますか": WORK, "変更する日": "R7.4.1", "変更の理由": REASON})
     clerk.get_by_role("button", name="変更の案件を作成").click()
-    expect(heading(clerk)).to_have_text(TITLE)
-    expect(field(clerk, "委託内容")).to_be_focused()
-    expect(field(clerk, "以降継続の初日")).to_have_value("令和7年3月1日")
-
-    expect(clerk.locator(".sheet .change-note")).to_contain_text(
-        "令和4年4月1日から効力のある記録票の内容からの変更箇所"
-    )
-    field(clerk, "委託内容").fill(WORK)
-    assert marked(clerk, "work") == fold(MARKED)
-    fill(clerk, {"以降継続の初日": "R7.4"})
-    expect(clerk.locator('.sheet [data-field="period_from"]')).to_contain_text("令和7年4月")
-    save(clerk)
-    clerk.get_by_role("button", name="保存して案件に戻る").click()
+    expect(clerk.locator("#cell-period_from .chg")).to_have_text("令和7年4月1日")
+    assert fold("".join(clerk.locator("#cell-work .chg").all_inner_texts())) == fold(MARKED)
+    title = f"{before.subject}（変更）"
+    clerk.get_by_role("navigation", name="現在の位置").get_by_role("link").last.click()
 
     paper_of_the_change(clerk)
     clerk.goto(f"/proposals/{Paper.objects.latest('pk').proposal_id}/")
     take_step(clerk, "承認依頼")
-    open_waiting(head, TITLE)
+    open_waiting(head, title)
     take_step(head, "承認")
-    open_waiting(office, TITLE)
+    open_waiting(office, title)
     accept_for_the_council(office)
     day = timezone.localdate()
     texts = {"審議会の日付": format_date(day, "short"), "諮問番号": "11"}

@@ -25,5 +25,5 @@ def test_the_homes_of_the_demo_have_work_and_no_axe_finding(ward, settings, tmp_
     head = ward.window("shuno-kacho")
     head.goto("/")
     head.get_by_role("listitem").filter(has_text="案件を承認する").get_by_role("link").last.click()
-    expect(head.locator(".sheet").first).to_contain_text("第５号様式")
+    expect(head.locator(".margin-sheet").first).to_contain_text("第５号様式")
     ward.picture(head, "head-approve")

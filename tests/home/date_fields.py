@@ -167,6 +167,7 @@ PAST = {
     "records.Proposal": "conditions_met_on deferred_on form_date migrated_on",
     "records.ProvisionVersion": "council_date reported_on",
     "records.RenewalBatch": "approved_on",
+    "records.ReviewComment": "written_on",
     "records.SupervisionEntry": "on",
     "records.Survey": "closed_on opened_on",
     "records.SurveySheet": "reminded_on submitted_on",

@@ -169,7 +169,8 @@ class Official(FastHttpUser):
         assert page.xpath("//form[@id='review']"), "回答の確認に進めません"
         done[Work.INTERVIEW] += 1
         proposal = self.open("ページ：案件", urljoin(page.base_url, ".."))
-        self.draft = proposal.xpath("//main//a[contains(@href, '/records/') and contains(@href, '/edit/')]/@href")[0]
+        sheet = proposal.xpath("//main//a[contains(@href, '/records/') and contains(@href, '/draft/')]/@href")[0]
+        self.draft = urljoin(sheet, "../edit/")
         self.saved = form_with("purpose", self.open("編集画面", self.draft)).fields["purpose"]
 
     def open_draft(self) -> Any:

@@ -5,7 +5,6 @@ from datetime import timedelta
 import pytest
 from django.urls import reverse
 from django.utils import timezone
-from lxml import html
 
 from common.wareki import PartialDate, format_date
 from history.writing import SYSTEM
@@ -41,7 +40,7 @@ def coming(**values):
 
 
 @pytest.mark.parametrize(("kind", "name"), [(LINKAGE, "flow_steps"), (OUTSOURCING, "media"), (PROVISION, "items")])
-def test_the_editor_opens_at_what_changes_with_the_day_filled_in(client, kind, name):
+def test_a_released_post_leads_to_what_changes_with_the_day_filled_in(client, kind, name):
     record = the_record(proposal_in(Status.NOTIFIED, kind))
     with rolled_back():
         early = begin(client, kind, record, starts_on="R3.4.1")
@@ -49,8 +48,7 @@ def test_the_editor_opens_at_what_changes_with_the_day_filled_in(client, kind, n
     url = begin(client, kind, record, changes=[name], starts_on=format_date(SOON))["Location"]
     draft = record.replaced_by.get()
     assert kind.period(draft) == (SOON, None)  # a last day that was over is asked for again
-    (place,) = html.fromstring(client.get(url).text).xpath("//*[@id=$id]", id=url.partition("#")[2])
-    assert place.xpath("ancestor::details[not(@open)]") == []
+    assert name in client.get(url).context["asked"].names
 
 
 def test_an_untouched_copy_is_not_done(client):

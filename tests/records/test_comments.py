@@ -239,11 +239,12 @@ class TestOnWhatFollowsADecision:
         reviewer = signed_in(person(role, change.department))
         page, boxes = reverse(review, args=[change.pk]), reverse("comment_on_proposal", args=[change.pk])
         assert f'href="{page}"' in reviewer.get(reverse("home")).text
-        assert f'href="{boxes}?part=1#id_purpose"' in reviewer.get(page).text
+        at_cell = "&amp;box=purpose" if role == Role.HEAD else "#id_purpose"
+        assert f'href="{boxes}?part=1{at_cell}"' in reviewer.get(page).text
         assert 'id="id_purpose"' in reviewer.get(boxes).text
         assert reviewer.post(boxes, {"purpose": WORDS, "then": "review"}).headers["Location"] == page
         shown = reviewer.get(page).text
-        assert WORDS in shown[shown.index("前回承認との比較") : shown.index("</table>")]
+        assert WORDS in shown[shown.index("<table") : shown.index("</table>")]
         assert "問題のなかった点検" in shown
         assert f'href="{reverse(back, args=[change.pk])}"' in shown
 

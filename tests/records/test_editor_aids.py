@@ -5,6 +5,7 @@ import re
 import pytest
 from django.core.files.uploadedfile import SimpleUploadedFile
 from django.urls import reverse
+from lxml import html
 
 from organization.models import Role
 from records.models import Attachment, EditBuffer
@@ -134,9 +135,9 @@ def test_nothing_received_asks_for_no_way_of_receiving():
 
 def test_the_request_for_approval_links_to_the_fields(client, clerk, record):
     page = client.get(reverse("request_approval", args=[record.proposal_id]))
-    links = {place.url: [one.rule.code for one in results] for place, results in page.context["places"]}
-    assert links[f"{address('edit_record', record)}#id_protection"] == ["K1", "K2", "K10"]
-    assert all(f'href="{url}"' in page.text for url in links)
+    links = {result.rule.code: places[0].url for result, places in page.context["places"]}
+    assert [question.key for question in client.get(links["K2"]).context["asked"].questions] == ["logs"]
+    assert {*links.values()} <= {*html.fromstring(page.text).xpath("//a/@href")}
 
 
 def test_the_clauses_are_attached_without_a_paper_and_removed_again(client, clerk, record):
@@ -148,13 +149,14 @@ def test_the_clauses_are_attached_without_a_paper_and_removed_again(client, cler
     assert client.post(url, {"upload": SimpleUploadedFile("a.pdf", b"no PDF")}).status_code == 422
     assert not Attachment.objects.exists()
     for _ in range(2):
-        page = after(client, url, {"upload": SimpleUploadedFile("特記事項.pdf", pdf())})
+        client.post(url, {"upload": SimpleUploadedFile("特記事項.pdf", pdf())})
     attachment = Attachment.objects.get()
-    assert beside(page, "clauses") == beside(client.get(editor, {"aids": "alone"}), "clauses") == ""
+    assert beside(client.get(editor), "clauses") == beside(client.get(editor, {"aids": "alone"}), "clauses") == ""
     for name in ("view_proposal", "request_approval"):
         assert attachment.get_absolute_url() in client.get(reverse(name, args=[record.proposal_id])).text
     assert "特記事項の添付" in client.get(reverse("proposal_history", args=[record.proposal_id])).text
-    assert beside(after(client, address("remove_clauses", record)), "clauses")
+    assert client.post(address("remove_clauses", record))["Location"] == address("open_sheet", record)
+    assert beside(client.get(editor), "clauses")
     steps.request_approval(record.proposal, actor=clerk)
     assert client.post(url, {"upload": SimpleUploadedFile("特記事項.pdf", pdf())}).status_code == 403
 

@@ -150,11 +150,9 @@ def test_a_change_answers_for_last_time_by_a_choice(client, kind):
     assert "K11" in keyword_warnings(proposal)
     send(client, the_record(proposal), "further", duty="未確認", verification="その他", verification_other="苦情1件")
     assert "K11" not in keyword_warnings(proposal)
-    rows = client.get(reverse("request_approval", args=[proposal.pk])).context["answers"][0][2]
-    assert [(one.text, bool(one.before)) for one in rows if one.label == kind.label_of("purpose")] == [
-        ("新しい目的", True)
-    ]
-    assert [one.text for one in rows if one.label == "前回分の検証"] == ["苦情1件"]
+    filing = client.get(reverse("request_approval", args=[proposal.pk])).context["filing"]
+    assert "新しい目的" in [line.cell.text for line in filing.margin.lines if line.earlier]
+    assert [one.text for one in filing.unprinted.given if one.label == "前回分の検証"] == ["苦情1件"]
 
 
 def test_a_choice_replaces_only_its_own_sentence_and_the_head_sees_them_all(client):
@@ -181,9 +179,10 @@ def test_a_choice_replaces_only_its_own_sentence_and_the_head_sees_them_all(clie
     assert (late.status_code, "遅れた入力" in late.text) == (409, True)
     client.force_login(person(Role.HEAD, record.proposal.department))
     shown = client.get(reverse("approve_proposal", args=[record.proposal_id]))
-    rows = {one.label: one.text for one in shown.context["answers"][0][2] if not one.is_printed}
-    assert rows.items() >= {"結合の形態": record.linkage_form, "件数・人数": "約300人", "管理の範囲": "未確認"}.items()
-    assert ("約300人" in shown.text, "/questions/" in shown.text) == (True, False)
+    rows = {one.label: one.text for one in shown.context["filing"].unprinted.given}
+    assert rows.items() >= {"回線": "LGWAN", "件数・人数": "約300人", "管理の範囲": "未確認"}.items()
+    assert rows["結合の形態"] == "通信は暗号化する。\n送受信は、毎朝行う。"
+    assert ("約300人" in shown.text, "/cell/" in shown.text) == (True, False)
 
 
 def test_one_can_stop_half_way_and_resume_but_not_go_on(client):

@@ -10,8 +10,10 @@ from lxml import html
 from history.writing import SYSTEM
 from organization.models import Role
 from organization.services import name_ward
+from records.filings.links import question_url
+from records.filings.margins import MarginSheet
+from records.filings.unprinted import UnprintedAnswers
 from records.interview import script, stored
-from records.interview.answers import answers_of
 from records.interview.services import answer_questions
 from records.models import Proposal
 from records.proposals.presenting import sheet_fragment
@@ -81,15 +83,16 @@ def test_nor_on_what_is_typed_or_left_open():
 def test_no_page_shows_an_unconfirmed_answer_as_passed(client):
     proposal = answer_all(client, start(client, "outsourcing"), **KNOWN)[0].context["proposal"]
     record, url = the_record(proposal), reverse("request_approval", args=[proposal.pk])
-    passed = html.fromstring(client.get(url).text).xpath("//details[contains(summary, '問題のなかった')]")[0]
-    assert (passed.get("open"), "指摘なし" in client.get(url).text) == (None, True)
-    assert ("未確定の事項" in passed.text_content(), "資料と記録票" in passed.text_content()) == (True, False)
+    page = client.get(url)
+    passed = " ".join(one.rule.name for one in page.context["checks"].clear)
+    assert "の指摘はありません" in page.text
+    assert ("未確定の事項" in passed, "資料と記録票" in passed) == (True, False)
     answer(record, outage="unconfirmed")
     answer_check(proposal, rule="K6", reason="停止しないため", lock=0, actor=person(Role.CLERK, proposal.department))
     stations = html.fromstring(client.get(address(record, "work")).text).xpath("//ol[@class='stations']/li[a]")
     assert [one.findtext("a").strip() for one in stations if not one.get("class")] == ["委託先での取扱い"]
     pages = [client.get(url), client.get(reverse("proposal_checks", args=[proposal.pk]))]
-    assert all(f'href="{address(record, "handling")}?checking=1">停止時の対応' in one.text for one in pages)
+    assert all(f'href="{question_url(record, question="outage")}">停止時の対応' in one.text for one in pages)
     steps.approve_proposal(steps.request_approval(proposal, actor=SYSTEM), actor=SYSTEM)
     client.force_login(person(Role.OFFICE))
     for page in [*pages, client.get(reverse("accept_proposal", args=[proposal.pk]))]:
@@ -191,6 +194,10 @@ def cells(record):
     return found
 
 
+def unprinted_labels(record):
+    return [answer.label for answer in UnprintedAnswers(record, [record], MarginSheet(record).printed).given]
+
+
 # The cell of each choice that has one, beside 個人情報の保護 and 提供先に求める保護措置, which take the sentences.
 CELLS = {"subcontracting": "subcontracts", "handover": "media", "method": "contract", "term": "contract"}
 
@@ -208,8 +215,7 @@ def test_each_choice_reaches_its_cell_or_is_listed_as_not_printed(code):
                 expected |= {CELLS[question.key]: question.words(record)} if question.key in CELLS else {}
                 assert {name for name in now if now[name] != before[name]} == {*expected}, (question.key, chosen)
                 assert all(text in now[name] for name, text in expected.items())
-                *_, row = (one for one in answers_of(record, [record], may_edit=False) if one.label == question.label)
-                assert row.is_printed == bool(expected), (question.key, chosen)
+                assert (question.label in unprinted_labels(record)) != bool(expected), (question.key, chosen)
 
 
 TYPED = {
@@ -238,8 +244,7 @@ def test_each_typed_answer_is_on_the_sheet_just_when_it_is_listed_as_printed(cod
         value = record._meta.get_field(name).to_python("R30.5.6") if is_date else TYPED.get(name, "別の文")
         setattr(other, name, value[:0] if value == getattr(record, name) else value)
         filled = record if value == getattr(record, name) else other
-        rows = [one for one in answers_of(filled, [filled], may_edit=False) if one.label == KINDS[code].label_of(name)]
-        assert rows[0].is_printed == (cells(other) != cells(record)), name
+        assert (KINDS[code].label_of(name) in unprinted_labels(filled)) == (cells(other) == cells(record)), name
 
 
 def test_no_subcontracting_beside_a_subcontractor_is_pointed_out():

@@ -66,7 +66,7 @@ def test_an_unfinished_sheet_is_saved_but_leads_no_further_and_names_its_fields_
     clerk, url = own(Role.CLERK, proposal), editor(the_record(proposal), OUTSOURCING)
     assert next_step(clerk, proposal) == "記録票を入力"
     request = clerk.get(reverse("request_approval", args=[proposal.pk]))
-    asking = url.replace("/edit/", "/questions/purpose/")
+    asking = url.replace("/edit/", "/cell/?field=purpose")
     assert (request.context["obstacle"].remedy.url, "「委託理由」" in request.text) == (asking, True)
     typed = typed_of(clerk.get(url).context["form"]) | {"work": "入力した内容", "then": "next"}
     assert (clerk.post(url, typed)["Location"], the_record(proposal).work) == (url, "入力した内容")

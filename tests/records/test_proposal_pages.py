@@ -97,7 +97,7 @@ class TestADraft:
             add_sheet(proposal, LINKAGE)
         answer = page(client, person(Role.CLERK, proposal.department), "view_proposal", proposal.pk)
         for record in proposal.records():
-            assert reverse("edit_record", args=[LINKAGE, record.pk]) in answer.text
+            assert reverse("open_sheet", args=[LINKAGE, record.pk]) in answer.text
         assert "記録票、案件内の順序" in answer.text
 
 

@@ -203,6 +203,19 @@ def test_the_others_become_proposals_or_run_out(ward):
     assert (len(due(ward.own)), Proposal.objects.filter(status="withdrawn").count()) == (3, 2)
 
 
+def test_a_contract_that_goes_on_with_one_more_item_takes_that_cell(client, ward):
+    renewals.approve_renewal(requested(ward.own, ward.clerk, {ward.third: "change"}), actor=ward.head)
+    change = successor(ward.third)
+    client.force_login(ward.clerk)
+    sheet = client.get(client.get(reverse("resume_proposal", args=[change.proposal_id]))["Location"])
+    (url,) = (line.url for line in sheet.context["filing"].margin.lines if line.cell.key == "items")
+    typed = {"lock": change.lock, "items": "氏名、電話番号"}
+    assert set(client.post(url, typed).context["form"].errors) == {"sensitive_data", "number_data"}
+    assert client.post(url, typed | {"sensitive_data": "no", "number_data": "none"})["Location"].endswith("#cell-items")
+    change.refresh_from_db()
+    assert (change.items, change.continues_from.start) == (typed["items"], NEXT)
+
+
 def test_what_happened_since_the_request_is_shown_and_left_out(client, ward):
     batch = requested(ward.own, ward.clerk)
     client.force_login(ward.head)

@@ -70,7 +70,7 @@ def test_a_step_shows_the_sheets_that_it_is_about_is_taken_and_leads_back_to_the
     client.force_login(person(role, proposal.department))
     address = reverse(step, args=[proposal.pk])
     page = client.get(address)
-    assert (page.status_code, page.text.count('class="sheet"')) == (200, 1)
+    assert (page.status_code, page.text.count("data-sheet=")) == (200, 1)
     assert the_record(proposal).purpose in page.text
     answer = send(client, step, proposal, typed)
     proposal.refresh_from_db()
@@ -283,7 +283,7 @@ def test_who_hands_on_a_change_sees_it_beside_what_was_approved(client):
     change = change_of(before, changed_on="R9.4.1", provided_items=f"{before.provided_items}、予防接種履歴")
     client.force_login(person(Role.CLERK, change.department))
     shown = client.get(reverse("request_approval", args=[change.pk])).text
-    assert "前回承認との比較" in shown
+    assert "変更前：" in shown
     assert '<b class="chg">予防接種履歴</b>' in shown
     assert '<b class="chg">令和9年4月1日</b>' in shown
 
@@ -310,7 +310,9 @@ def test_a_reviewer_sees_what_was_mended_since_the_own_return_of_a_new_sheet(cli
         ((_, _, _, comparisons),) = client.get(reverse(step, args=[proposal.pk])).context["sheets"]
         return {heading: [line.label for _, line, _ in lines] for heading, _, lines in comparisons if lines}
 
-    assert shown(head, "approve_proposal") == {"差戻し後の修正": ["提供する保有個人情報"]}
+    client.force_login(head)
+    lines = client.get(reverse("approve_proposal", args=[proposal.pk])).context["filing"].margin.lines
+    assert [line.cell.key for line in lines if line.earlier] == ["items"]
     steps.approve_proposal(proposal, actor=head)
     assert shown(office, "accept_proposal") == {"差戻し後の修正": ["電算結合の目的", "提供する保有個人情報"]}
 

@@ -3,10 +3,10 @@
 from typing import Any
 
 from files.errors import FileRefused
+from records.filings.links import sheet_url
 from records.papers import clauses
 from records.papers.forms.clauses import ClausesForm
 from records.papers.services import clauses as services
-from records.proposals.progress import editor_url
 from records.proposals.views.base import RecordFormView, records_of
 from web.editing import ActionView
 
@@ -22,7 +22,7 @@ class AttachClausesView(RecordFormView):
     error_fields = {FileRefused: "upload"}
 
     def get_back_url(self) -> str:
-        return editor_url(self.object)
+        return sheet_url(self.object)
 
     def page_context(self, form: Any) -> dict[str, Any]:
         return {"proposal": self.object.proposal, "clauses_id": clauses.attached_to(self.object.proposal)}
@@ -36,4 +36,4 @@ class RemoveClausesView(ActionView):
         return self.find(records_of(self.kwargs["kind"]))
 
     def get_back_url(self) -> str:
-        return editor_url(self.object)
+        return sheet_url(self.object)

@@ -12,7 +12,9 @@ from django.utils import timezone
 from history import changes
 from organization import rules
 from records.contracts.supervising import earlier_parts
+from records.filings.links import sheet_url
 from records.interview.services import add_missing_sheet
+from records.interview.steps import steps_of
 from records.models import Proposal
 from records.papers import clauses
 from records.planning import procedures
@@ -27,6 +29,7 @@ from records.proposals.self_approvals import self_approver, self_approver_of, su
 from records.proposals.services import copying, drafting
 from records.proposals.views.base import PROPOSALS, CommentedFormView, DraftFormView, ProposalFormView
 from records.review.inquiring import of_file
+from records.review.services.completeness import missing_fields
 from records.review.services.inquiries import sides_of
 from records.sheets import buffering
 from records.sheets.kinds import kind_of
@@ -165,4 +168,7 @@ class AddRecordView(ProposalFormView):
     def get_next_url(self, result: Any) -> Any:
         if self.is_offered:
             return reverse("resume_proposal", args=[self.object.pk])
-        return reverse("edit_record", args=[kind_of(result[0]), result[0].pk])
+        awaited = [step for step in steps_of(self.object.records()) if step.record in result and step.is_awaited]
+        if awaited and any(map(missing_fields, result)):
+            return awaited[0].url
+        return sheet_url(result[0])

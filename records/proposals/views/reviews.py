@@ -6,19 +6,20 @@ from typing import Any
 from django.urls import reverse
 from django.utils.functional import cached_property
 
+from common.text import row_number
 from history.approvals import Line, approval_lines, change_reasons
 from history.errors import DomainError
 from history.facts import FactsChanged
 from organization import rules
 from organization.paper_approvals import works_alone
-from records.interview.answers import answers_of
-from records.interview.steps import steps_of
+from records.filings.links import question_url, sheet_url
+from records.filings.pages import FilingPage
+from records.filings.unprinted import reviewed_answers
 from records.models import CommentState, RecordVersion, ReviewComment
 from records.planning.deadlines import submission_deadline
 from records.planning.procedures import reviewed_procedures
 from records.proposals.forms.steps import AcceptForm, HandOnForm, WithoutFieldsForm
 from records.proposals.late_filings import LateFiling, late_filing
-from records.proposals.progress import editor_url
 from records.proposals.self_approvals import HANDING_ON, self_approver_of, was_requested_by
 from records.proposals.services import settling, steps
 from records.proposals.services.authorship import is_own_work
@@ -26,12 +27,11 @@ from records.proposals.services.errors import WrittenByAnother
 from records.proposals.views.step_base import StepView
 from records.register.facts import require_current
 from records.review.checks.fields import start_field
-from records.review.checks.places import by_place
+from records.review.checks.places import by_finding
 from records.review.checks.running import Checks, check_file
 from records.review.commenting import as_reason, take_typed_reason
-from records.review.comparing import Compared, mended
+from records.review.comparing import Compared, as_returned, between
 from records.review.services.completeness import missing_fields, require_complete
-from records.review.services.contradictions import contradictions
 from records.sheets import buffering
 from records.sheets.kinds import kind_of
 from records.states import Status
@@ -51,13 +51,18 @@ class CommentedStepView(StepView):
 
     @cached_property
     def mended(self) -> Mapping[RecordVersion, Mapping[str, Compared]]:  # type: ignore[override]
-        return mended(self.proposal, self.records)
+        return {record: between(returned, record) for record, returned in self.returned.items()}
+
+    @cached_property
+    def returned(self) -> Mapping[RecordVersion, RecordVersion]:
+        return as_returned(self.proposal, self.records)
 
     def page_context(self, form: WithoutFieldsForm) -> dict[str, Any]:
         waiting = [one for one in self.comments if one.state == CommentState.OPEN]
         return super().page_context(form) | {
             "comments": self.comments,
             "heeded": [one for one in waiting if one.record and one.field in self.mended.get(one.record, {})],
+            "has_open_comments": bool(waiting),
             "fresh": [one for one in self.comments if one.state == CommentState.UNDER_REVIEW],
             "may_comment": rules.may_on(self.user, "comment_on_proposal", self.proposal),
         }
@@ -65,6 +70,8 @@ class CommentedStepView(StepView):
 
 class CheckedStepView(CommentedStepView):
     """With the checks before submission, and the marks 事後届出 and 自己承認."""
+
+    may_edit = False
 
     @cached_property
     def checks(self) -> Checks:
@@ -104,12 +111,10 @@ class CheckedStepView(CommentedStepView):
         return [*change_reasons(self.records), *(one for one in dict.fromkeys(given) if one[1]), *approval]
 
     def page_context(self, form: WithoutFieldsForm) -> dict[str, Any]:
-        may_edit = isinstance(self, HandOnView)
         return super().page_context(form) | {
-            "answers": [(one, kind_of(one), answers_of(one, self.records, may_edit=may_edit)) for one in self.records],
-            "may_edit": may_edit,
+            "may_edit": self.may_edit,
             "related": reviewed_procedures(self.proposal, self.records, self.user),
-            "submission": [] if may_edit else self.get_submission(),
+            "submission": self.get_submission(),
             "checks": self.checks,
             "foreseen": foreseen(self.records, self.today),
             "duplicates": near_duplicates(self.records),
@@ -119,31 +124,50 @@ class CheckedStepView(CommentedStepView):
         }
 
 
-class HandOnView(CheckedStepView):
-    """The department hands its draft on. It is told of unsaved input, which would stay behind."""
+class FilingView(CheckedStepView):
+    """回答の確認, open at the tab `?sheet=`."""
 
     template_name = "records/check_answers.html"
     form_class = HandOnForm
     form_takes = {"late": "late"}
 
+    def get_sheets(self) -> list[tuple[object, ...]]:
+        return []
+
+    def page_context(self, form: WithoutFieldsForm) -> dict[str, Any]:
+        number = row_number(self.request.GET.get("sheet", ""))
+        filing = FilingPage(
+            self.proposal, self.records, self.comments, self.returned, number=number, may_edit=self.may_edit
+        )
+        return super().page_context(form) | {"filing": filing}
+
+
+class HandOnView(FilingView):
+    """The department hands its draft on. It is told of unsaved input, which would stay behind."""
+
+    may_edit = True
+
+    def get_submission(self) -> list[Line]:
+        changes = [record for record in self.records if record.is_change]
+        return change_reasons(changes)
+
     def get_remedy(self) -> Link:
         if not self.records:
             return Link("記録票を追加", reverse("add_record", args=[self.proposal.pk]))
-        if step := next((one for one in steps_of(self.records) if one.lacks_fields), None):
-            return Link("記録票を修正", step.url)
-        faulty = (one for one in self.records if missing_fields(one) or contradictions(one))
-        return Link("記録票を修正", editor_url(next(faulty, self.records[0])))
+        for record in self.records:
+            if missing := missing_fields(record):
+                return Link("記録票を修正", question_url(record, field=missing[0]))
+        stops = [places[0].url for result, places in by_finding(self.checks) if result.is_stop]
+        return Link("記録票を修正", stops[0] if stops else sheet_url(self.records[0]))
 
     def page_context(self, form: WithoutFieldsForm) -> dict[str, Any]:
         unsaved = buffering.unsaved(self.user, [*self.records, *self.proposal.papers.in_use()])
-        pages = steps_of(self.records)
         starts = [getattr(one, start_field(one)) for one in self.records if not one.is_end]
         first = min((one for one in starts if one.start), key=lambda one: one.start, default=None)
         return super().page_context(form) | {
             "unsaved": unsaved,
-            "places": by_place(self.checks),
+            "places": by_finding(self.checks),
             "deadline": first and submission_deadline([*map(kind_of, self.records)], first, self.today),
-            "last_step": pages[-1] if pages else None,
         }
 
 
@@ -169,11 +193,8 @@ class SubmitProposalView(HandOnView):
         return reverse("accept_proposal", args=[self.proposal.pk]) if is_next else super().get_next_url(result)
 
 
-class ApproveProposalView(CheckedStepView):
+class ApproveProposalView(FilingView):
     service = steps.approve_proposal
-    template_name = "records/check_answers.html"
-    form_class = HandOnForm
-    form_takes = {"late": "late"}
     extra_context = {"return_route": "send_back_proposal"}
     submit_label = "承認"
     explanation = "個人情報保護管理責任者として承認し、情報公開課へ提出します。"
@@ -198,6 +219,10 @@ class AcceptProposalView(CheckedStepView):
         require_same_owner(self.proposal, self.proposal.department)
         super().require_ready()
         settling.require_confirmed(self.records)
+
+    def page_context(self, form: WithoutFieldsForm) -> dict[str, Any]:
+        answers = [reviewed_answers(record, self.records, self.returned.get(record)) for record in self.records]
+        return super().page_context(form) | {"answers": answers}
 
 
 class SendBackProposalView(CommentedStepView):

@@ -93,8 +93,11 @@ class StepView(ServiceFormView):
             "proposal": self.proposal,
             "warning": inquiries.warning(self.proposal) if self.warns_of_inquiries else "",
             "merges": list(merge_notes(self.records)),
-            "sheets": [self._sheet(record) for record in self.records],
+            "sheets": self.get_sheets(),
         }
+
+    def get_sheets(self) -> list[tuple[object, ...]]:
+        return [self._sheet(record) for record in self.records]
 
     def _sheet(self, record: RecordVersion) -> tuple[object, ...]:
         """As records/_step_sheets.html takes it."""

@@ -10,8 +10,6 @@ from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import render
 from django.urls import reverse
 from django.utils import timezone
-from django.utils.functional import cached_property
-from django.utils.http import urlencode
 
 from history.conflicts import Difference
 from history.errors import StaleEdit
@@ -28,13 +26,9 @@ from records.models import OutsourcingVersion, RecordVersion
 from records.proposals import mentions
 from records.proposals.late_filings import late_filing
 from records.proposals.presenting import print_changes, row_tables, sheet_fragment
-from records.proposals.progress import editor_url
 from records.proposals.services.conditions import conditions_on
-from records.proposals.services.drafting import CHANGE_SUFFIX
-from records.proposals.services.errors import ChangeTooEarly
 from records.proposals.views.base import RecordFormView, records_of
 from records.register.errata import errata
-from records.register.forms.revisions import BeginChangeForm
 from records.register.impact import partner_slug
 from records.register.present_names import name_changes
 from records.register.schedule import scheduled_for
@@ -165,43 +159,6 @@ def print_record(request: HttpRequest, kind: RecordKind, pk: int) -> HttpRespons
         record=record,
         back=record.get_absolute_url(),
     )
-
-
-class ReviseRecordView(RecordFormView):
-    form_class = BeginChangeForm
-    form_takes = {"editor": "editor"}
-    error_fields = {ChangeTooEarly: "starts_on"}
-    service = amending.revise_record
-    submit_label = "変更の案件を作成"
-    template_name = "records/revise_record.html"
-    success_message = "変更の案件を作成しました。"
-
-    @cached_property
-    def editor(self) -> Any:
-        return FORMS[self.kwargs["kind"].code](instance=copy(self.object))
-
-    def get_initial(self) -> dict[str, Any]:
-        """A record that has not begun is changed from its first day."""
-        record = self.object
-        title = getattr(record, "subject", "") or record.proposal.title  # a 年度更新 is one proposal for many
-        is_coming = record.valid_from is not None and record.valid_from > self.today
-        initial = {"title": f"{title[:196]}{CHANGE_SUFFIX}", "starts_on": record.valid_from if is_coming else None}
-        if "continuing" in self.request.GET:
-            initial["starts_on"] = record.valid_to
-            initial["changes"] = [name for name in ("period_to", "linked_until") if name in self.editor.fields]
-        return initial
-
-    def perform(self, form: Any) -> Any:
-        self.answers = form.cleaned_data
-        return super().perform(form)
-
-    def get_next_url(self, result: Any) -> Any:
-        """The editor, at the first field that changes; the proposal where neither question was answered."""
-        names, records = self.answers["changes"], result.records()
-        if not (records and (names or self.answers["starts_on"])):
-            return result
-        place = f"?{urlencode({'field': names}, doseq=True)}#{self.editor[names[0]].focus_id}" if names else ""
-        return editor_url(records[0]) + place
 
 
 class RefreshRecordView(ActionView):

@@ -4,9 +4,9 @@ from collections import defaultdict
 from collections.abc import Iterator
 from dataclasses import dataclass
 
-from django.db.models import JSONField
 from django.urls import reverse
 
+from records.filings.links import question_url
 from records.models import Paper, RecordVersion
 from records.review.checks.base import UNWRITTEN
 from records.review.checks.parts import PARTS, Part, request_for
@@ -55,8 +55,7 @@ class Note:
         args = [kind_of(row), row.pk]
         if row.is_end or self.field == CLAUSES_FIELD:
             return reverse("edit_end" if row.is_end else "attach_clauses", args=args)
-        has_several_inputs = isinstance(row._meta.get_field(self.field), JSONField)
-        return f"{reverse('edit_record', args=args)}#id_{self.field}{'_0' * has_several_inputs}"
+        return question_url(row, field=self.field, check=self.result.rule.code)
 
 
 def notes(result: Checked, reading: Reading) -> list[Note]:
@@ -84,15 +83,18 @@ def places(result: Checked, reading: Reading, *, may_edit: bool) -> list[Place]:
     return list(found.values())
 
 
-def by_place(checks: Checks) -> list[tuple[Place, list[Checked]]]:
-    """What is open, field by field, for those who edit. What a sheet can settle is not listed for a paper again."""
-    found = defaultdict(list)
+def by_finding(checks: Checks) -> list[tuple[Checked, list[Place]]]:
+    """Return what is open with its places. What a sheet can settle is not listed for a paper again."""
+    found = []
     papers = {reverse("edit_paper", args=[one.paper.pk]) for one in checks.reading.papers}
     for result in [*checks.stops, *checks.open]:
         every = places(result, checks.reading, may_edit=True)
-        for place in [one for one in every if one.url.partition("#")[0] not in papers] or every:
-            found[place].append(result)
-    return sorted(found.items(), key=lambda item: (not item[1][0].is_stop, item[0].name))
+        shown = [place for place in every if place.url.partition("#")[0] not in papers] or every
+        if not result.is_stop and len({place.name for place in shown}) == 1:
+            shown = shown[:1]  # the next place is offered once the first is settled
+        if shown:
+            found.append((result, shown))
+    return found
 
 
 def _of_paper(result: Checked, paper: PaperReading) -> Iterator[Note]:

@@ -5,6 +5,7 @@ from contextlib import contextmanager
 from typing import NamedTuple
 
 from django.db import transaction
+from django.utils import timezone
 
 from history.writing import Actor
 from organization.locks import locked
@@ -43,7 +44,7 @@ def comment_on_proposal(
         )
         if comment.text != texts[place.name]:
             comment.place, comment.wording, comment.text = place.label, place.text, texts[place.name]
-            comment.store_as(actor, action="comment_on_proposal")
+            comment.store_as(actor, action="comment_on_proposal", written_on=timezone.localdate())
 
 
 def end_review(proposal: Proposal, status: Status, *, actor: Actor, action: str, reason: str) -> None:

@@ -6,12 +6,14 @@ from django.contrib import messages
 from django.forms.boundfield import BoundField
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import render
+from django.urls import reverse
 
 from common.boxes import typed_in
 from common.text import row_number
 from common.views import answer_form, go_to
 from organization import rules
-from records.models import CommentState, Proposal
+from records.interview.cells import cell_of
+from records.models import CommentState, Proposal, RecordVersion
 from records.proposals.views.base import PROPOSALS
 from records.review.commenting import Remark, fragment_of, keep_typed_reason, parts_of, places_of, remarks_on, words_of
 from records.review.forms.comments import CommentsForm
@@ -51,6 +53,8 @@ def comment_on_proposal(request: HttpRequest, pk: int) -> HttpResponse:
     part = _chosen(request, parts)
     places = places_of(part)
     in_box = [place for place in places if place.box and place.box == request.GET.get("box")]
+    if not in_box and isinstance(part, RecordVersion) and (cell := request.GET.get("box")):
+        in_box = [place for place in places if cell_of(part, place.name) == cell]
     places = in_box or places
     comments = list(proposal.comments.with_subjects())
     said = [one for one in comments if one.is_about(part)]
@@ -62,7 +66,10 @@ def comment_on_proposal(request: HttpRequest, pk: int) -> HttpResponse:
         services.comment_on_proposal(proposal, part=part, places=places, texts=form.cleaned_data, actor=request.user)
         messages.success(request, "コメントを保存しました。")
         if pages := THEN.get(request.POST.get("then", "")):
-            return go_to(request, pages[proposal.status], pk=pk)
+            route = pages[proposal.status]
+            is_later_tab = route == "approve_proposal" and isinstance(part, RecordVersion) and part != parts[0]
+            query = {"sheet": parts.index(part) + 1} if is_later_tab else {}
+            return go_to(request, reverse(route, args=[pk], query=query))
         return go_to(request, request.get_full_path())
     others = [one for one in said if one not in own]
     rows = [

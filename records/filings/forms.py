@@ -1,0 +1,141 @@
+"""The forms of one cell: its questions, the day and reason of a 変更, and the reply to a comment."""
+
+from collections.abc import Sequence
+from datetime import date
+
+from django import forms
+from django.http import QueryDict
+
+from common.forms import WardForm
+from common.wareki import PartialDate, format_date
+from records.filings.topics import ITEM_FIELDS, Topic
+from records.interview import stored
+from records.interview.cells import question_of
+from records.interview.forms import PageArguments, PageForm
+from records.interview.script import Question
+from records.models import RecordVersion
+from records.models.grounds import NumberData, SensitiveData
+from records.register.services.revisions import UNTOUCHED
+from records.sheets import data_categories
+from web.forms import day_box, text_box, token_field
+from web.interview import CHIPS
+
+_CATEGORIES = {"sensitive_data": SensitiveData.choices, "number_data": NumberData.choices}
+_FIRST_DAYS = ("period_from", "continues_from")
+_FROM_THIS_DAY = "この日から、変更後の内容になります。"
+
+
+class CellForm:
+    """The questions of a topic. Where they change the items, 要配慮個人情報 and 特定個人情報 are asked anew."""
+
+    def __init__(
+        self, data: QueryDict | None, record: RecordVersion, topic: Topic, records: Sequence[RecordVersion] = ()
+    ) -> None:
+        self.record = record
+        self.topic = topic
+        questions = list(topic.questions)
+        self.has_items = not ITEM_FIELDS.isdisjoint(topic.names(record))
+        if self.has_items and (categories := question_of(record, "sensitive_data")):
+            questions.append(categories)
+        self.page = PageForm(data, record, questions, cell=topic.cell, records=records, fills_earlier=True)
+        self.form = self.page.form
+        if self.has_items:
+            self._ask_categories()
+
+    def _ask_categories(self) -> None:
+        """未確認 is stored as "", which a radio button would show as chosen."""
+        for name, choices in _CATEGORIES.items():
+            field = forms.TypedChoiceField(
+                label=self.form[name].label,
+                choices=[*choices, (stored.UNCONFIRMED, data_categories.UNCONFIRMED)],
+                coerce=lambda code: "" if code == stored.UNCONFIRMED else code,
+                required=False,
+                widget=forms.RadioSelect(CHIPS),
+            )
+            self.form.fields[name] = field
+            self.form[name].field = field
+            self.form.initial[name] = None
+        self.form.optional_notes = self.form.optional_notes | dict.fromkeys(_CATEGORIES, "項目を変更した場合は必須")
+
+    @property
+    def single_field(self) -> forms.BoundField | None:
+        """Return its only field, if that fits into the cell."""
+        if len(self.page.names) != 1 or self.page.choices:
+            return None
+        field = self.form[self.page.names[0]]
+        return field if isinstance(field.field.widget, forms.TextInput | forms.Textarea) else None
+
+    @property
+    def changed_values(self) -> dict[str, object]:
+        return {name: value for name, value in self.page.values.items() if value != getattr(self.record, name)}
+
+    @property
+    def changed_answers(self) -> dict[Question, list[str]]:
+        answers = self.page.answers.items()
+        return {question: answer for question, answer in answers if answer != question.answer(self.record)}
+
+    def is_valid(self) -> bool:
+        # A migrated sheet has no choices made, and mending one of its fields must not require them.
+        if not self.page.is_valid(is_strict=not self.page.choices):
+            return False
+        if self.has_items:
+            self._require_categories()
+        return not self.form.errors
+
+    def _require_categories(self) -> None:
+        changes_items = not ITEM_FIELDS.isdisjoint(self.changed_values)
+        for name in _CATEGORIES:
+            if self.form[name].data:
+                continue
+            del self.page.values[name]
+            if changes_items:
+                self.form.add_error(name, f"変更後の項目が{self.form[name].label}を含むかどうかを選択してください。")
+
+
+class ChangeForm(CellForm):
+    """A cell of an accepted record, the day and the reason. In the cell of the period, its first day is that day."""
+
+    def __init__(self, data: QueryDict | None, record: RecordVersion, topic: Topic, day: date | None) -> None:
+        super().__init__(data, record, topic)
+        fields = self.form.fields
+        self.has_period = "period_from" in fields
+        if self.has_period:
+            for name in _FIRST_DAYS:
+                self.form.initial[name] = format_date(day) if day and getattr(record, name) else ""
+                self.form[name].help_text = _FROM_THIS_DAY
+        else:
+            fields["starts_on"] = day_box("変更する日", initial=day, help_text=_FROM_THIS_DAY)
+        fields["reason"] = text_box("変更の理由", rows=2)
+        fields["token"] = token_field()
+
+    @property
+    def day_field(self) -> str:
+        if not self.has_period:
+            return "starts_on"
+        return "period_from" if self.form.cleaned_data["period_from"] else "continues_from"
+
+    @property
+    def starts_on(self) -> date | None:
+        day: PartialDate | date = self.form.cleaned_data[self.day_field]
+        return day.start if isinstance(day, PartialDate) else day
+
+    @property
+    def values(self) -> dict[str, object]:
+        """Return what the clerk has said. The rest is that of the version in force on the day."""
+        said = [*_CATEGORIES, *_FIRST_DAYS, "period_to"]
+        return self.changed_values | {name: value for name, value in self.page.values.items() if name in said}
+
+    def arguments(self) -> PageArguments:
+        arguments = self.page.arguments()
+        arguments["values"] = self.values
+        arguments["answers"] = self.changed_answers
+        return arguments
+
+    def is_valid(self) -> bool:
+        if super().is_valid() and not (self.changed_values or self.changed_answers):
+            self.form.add_error(None, UNTOUCHED)
+        return self.form.is_bound and not self.form.errors
+
+
+class ReplyForm(WardForm):
+    reply = text_box("修正しない理由", rows=2)

@@ -1,0 +1,101 @@
+"""Saves one cell through the services of the interview and of a 変更."""
+
+from datetime import date
+from uuid import UUID
+
+from django.db import transaction
+
+from common.wareki import format_date
+from history.errors import DomainError, StaleEdit
+from history.once import once
+from history.writing import Actor
+from organization.locks import locked
+from records.filings.topics import column_of
+from records.interview.cells import all_questions, cell_of
+from records.interview.forms import PageArguments
+from records.interview.services import answer_questions
+from records.models import CommentState, Proposal, RecordVersion, ReviewComment
+from records.proposals.services.drafting import CHANGE_SUFFIX
+from records.proposals.services.locks import lock_proposal, locked_record
+from records.register.services.amending import revise_record
+from records.register.services.revisions import START_FIELDS
+from records.sheets.data_categories import FIELDS as CATEGORIES
+from records.sheets.kinds import kind_of
+from registry.coming import timeline_of
+
+
+class OtherVersion(DomainError):
+    """The cell reads otherwise on the day of the change, so what was typed would silently undo that."""
+
+    def __init__(self, version: RecordVersion) -> None:
+        self.version = version
+        super().__init__(
+            f"変更する日には、{format_date(version.valid_from)}からの記録票が有効で、この欄の記載が異なります。"
+            "その記載に合わせて入力を見直し、もう一度ボタンを押してください。"
+        )
+
+
+@transaction.atomic
+def answer_cell(record: RecordVersion, *, page: PageArguments, actor: Actor) -> list[str]:
+    """Save as `answer_questions` does. An open comment whose cell changes, on any sheet, is thereby answered."""
+    waiting = lock_proposal(record.proposal).comments.filter(state=CommentState.OPEN).with_subjects()
+    before = {comment: _commented_values(comment) for comment in waiting}
+    remaining = answer_questions(record, **page, actor=actor, adds_sheets=True)
+    for comment in waiting.all():
+        if _commented_values(comment) != before[comment]:
+            comment.store_as(actor, action="answer_comments", state=CommentState.DONE)
+    return remaining
+
+
+def _commented_values(comment: ReviewComment) -> list[object]:
+    record = comment.record
+    if record is None or record.is_end:
+        return []
+    name = column_of(comment.field)
+    cell = cell_of(record, name)
+    if not cell:
+        return [getattr(record, name, None)]
+    values = [getattr(record, field.name) for field in kind_of(record).fields if field.cell == cell]
+    return values + [question.answer(record) for question in all_questions(record) if question.cell == cell]
+
+
+@transaction.atomic
+def reply_to_comment(proposal: Proposal, *, comment: int, reply: str, actor: Actor) -> ReviewComment:
+    """修正せずに回答. Raises DomainError for a comment that has another reply, or awaits none."""
+    proposal = locked(proposal, actor, "answer_comments")
+    told = proposal.comments.filter(pk=comment, state__in=[CommentState.OPEN, CommentState.DONE]).first()
+    if told is None:
+        raise DomainError("回答するコメントがありません。「回答の確認」で、コメントを選び直してください。")
+    if told.state == CommentState.DONE and told.reply == reply:
+        return told
+    if told.state == CommentState.DONE and told.reply:
+        raise DomainError(f"このコメントには、既に「{told.reply}」と回答しています。「回答の確認」に戻ってください。")
+    return told.store_as(actor, action="answer_comments", state=CommentState.DONE, reply=reply)
+
+
+@once()
+def revise_cell(
+    record: RecordVersion, *, page: PageArguments, starts_on: date | None, reason: str, token: UUID, actor: Actor
+) -> Proposal:
+    """Begin a 変更 and save its first cell, or neither. Raises StaleEdit, OtherVersion, and as `revise_record`."""
+    record = locked_record(record, actor, "revise_record")
+    if existing := Proposal.objects.filter(token=token).first():
+        return existing
+    if page["lock"] != record.lock:
+        raise StaleEdit(record)
+    base = timeline_of(record).base(record, starts_on)
+    retyped = page["values"].keys() - START_FIELDS - set(CATEGORIES)
+    if any(getattr(base, name) != getattr(record, name) for name in retyped):
+        raise OtherVersion(base)
+    title = change_title(base)
+    proposal = revise_record(record, title=title, reason=reason, token=token, actor=actor, starts_on=starts_on)
+    draft = proposal.records()[0]
+    on_draft = page.copy()
+    on_draft["lock"] = draft.lock
+    answer_questions(draft, **on_draft, actor=actor, adds_sheets=True)
+    return proposal
+
+
+def change_title(record: RecordVersion) -> str:
+    title = getattr(record, "subject", "") or record.proposal.title  # a 年度更新 is one proposal for many
+    return title.removesuffix(CHANGE_SUFFIX)[: 200 - len(CHANGE_SUFFIX)] + CHANGE_SUFFIX

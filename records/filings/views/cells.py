@@ -1,0 +1,141 @@
+"""The ways to a draft's sheet, to one of its cells and back, and the reply to a comment."""
+
+from django.contrib import messages
+from django.http import HttpResponse
+from django.views.decorators.http import require_http_methods, require_safe
+
+from common.boxes import typed_in
+from common.text import row_number
+from common.views import answer_form, go_to
+from history import conflicts
+from history.errors import StaleEdit
+from organization import rules
+from organization.http import SignedInRequest
+from records.filings import services
+from records.filings.comments import PlacedComment, place_comments
+from records.filings.forms import CellForm, ReplyForm
+from records.filings.links import sheet_url
+from records.filings.topics import column_of, find_topic
+from records.filings.views.base import cell_url, filing_url, go_to_cell, question_context
+from records.interview.duplicates import warn_of_duplicates
+from records.interview.warnings import warn_of_sentences, warn_of_spare_sheets
+from records.models import CommentState, Proposal, RecordVersion, ReviewComment
+from records.proposals.views.base import PROPOSALS, DraftFormView, records_of
+from records.review.checks.running import Checked, check_file
+from records.sheets.kinds import RecordKind
+from records.sheets.stale import in_words_of
+from records.sheets.views.closing import answer_closed
+from web.new_sections import NewSections, adds_sections
+from web.refusals import refusals_in
+from web.side_effects import side_effects_as_message
+
+
+@require_safe
+def open_sheet(request: SignedInRequest, kind: RecordKind, pk: int) -> HttpResponse:
+    record = rules.find(records_of(kind), request.user, "open_sheet", pk=pk)
+    number = record.proposal.records().index(record) + 1
+    return go_to(request, f"{filing_url(request.user, record.proposal)}?sheet={number}")
+
+
+@require_http_methods(["GET", "HEAD", "POST"])
+@adds_sections
+def answer_cell(request: SignedInRequest, kind: RecordKind, pk: int, sections: NewSections) -> HttpResponse:
+    """Ask what the query names, and lead back to its cell."""
+    data = request.POST if request.method == "POST" else None
+    try:
+        record = rules.find(records_of(kind), request.user, "answer_cell", pk=pk)
+    except rules.NotPermitted as refusal:
+        if data is None:
+            raise
+        return _closed(request, records_of(kind).get(pk=pk), kind, refusal)
+    records = record.proposal.records()
+    topic = find_topic(record, records, request.GET)
+    if topic is None:
+        return go_to(request, sheet_url(record))
+    back_url = cell_url(request.user, record.proposal, records.index(record) + 1, topic.cell)
+    asked = CellForm(data, record, topic, records)
+    form = sections.form(lambda: asked.form)
+    differences = []
+    if asked.is_valid():
+        with refusals_in(form):
+            try:
+                _save(request, asked, records)
+            except StaleEdit as stale:
+                differences = conflicts.conflicts(form, stale.current, asked.page.values, in_words_of(record))
+                raise
+            return go_to_cell(request, back_url)
+    context = question_context(asked) | {
+        "proposal": record.proposal,
+        "back_url": back_url,
+        "differences": differences,
+        "comments": _open_comments(asked, records),
+        "findings": _findings(record.proposal, records, request.GET.get("check", "")),
+    }
+    return answer_form(request, "records/filings/question.html", context, invalid=form.is_bound)
+
+
+def _save(request: SignedInRequest, asked: CellForm, before: list[RecordVersion]) -> None:
+    is_changed = asked.changed_values or asked.changed_answers
+    with side_effects_as_message(request):
+        remaining = services.answer_cell(asked.record, page=asked.page.arguments(), actor=request.user)
+    messages.success(request, "保存しました。" if is_changed else "変更はありません。")
+    warn_of_sentences(request, remaining)
+    records = asked.record.proposal.records()
+    warn_of_duplicates(request, before, records)
+    warn_of_spare_sheets(request, asked.record, records)
+
+
+def _closed(
+    request: SignedInRequest, record: RecordVersion, kind: RecordKind, refusal: rules.NotPermitted
+) -> HttpResponse:
+    topic = find_topic(record, [record], request.GET)
+    typed = typed_in(CellForm(request.POST, record, topic).form) if topic else []
+    return answer_closed(request, record, kind.label, record.proposal, refusal, typed)
+
+
+def _open_comments(asked: CellForm, records: list[RecordVersion]) -> list[PlacedComment]:
+    record = asked.record
+    waiting = record.proposal.comments.filter(state=CommentState.OPEN).with_subjects()
+    names = asked.topic.names(record)
+    own = [comment for comment in waiting if comment.is_about(record) and column_of(comment.field) in names]
+    return [placed for placed in place_comments(record.proposal, records, own) if placed.is_open]
+
+
+def _findings(proposal: Proposal, records: list[RecordVersion], code: str) -> list[Checked]:
+    if not code:
+        return []
+    return [result for result in check_file(proposal, records).found if result.rule.code == code]
+
+
+class ReplyView(DraftFormView):
+    """修正せずに回答, to the comment `?comment=`. Its form stands on the sheet, and this page shows a refusal."""
+
+    object: Proposal
+    queryset = PROPOSALS
+    form_class = ReplyForm
+    heading = "修正せずに回答"
+    submit_label = "回答を保存"
+    success_message = "コメントに回答しました。"
+    part_label = "コメントへの回答"
+
+    @property
+    def comment_id(self) -> int:
+        return row_number(self.request.GET.get("comment", "")) or 0
+
+    def get_proposal(self) -> Proposal:
+        return self.object
+
+    def get_explanation(self) -> str:
+        comment = self.object.comments.told().filter(pk=self.comment_id).first()
+        return f"{comment.place}：{comment.text}" if comment else ""
+
+    def get_back_url(self) -> str:
+        return filing_url(self.user, self.object)
+
+    def perform(self, form: ReplyForm) -> ReviewComment:
+        reply = form.cleaned_data["reply"]
+        return services.reply_to_comment(self.object, comment=self.comment_id, reply=reply, actor=self.user)
+
+    def get_next_url(self, result: ReviewComment) -> str:
+        placed = place_comments(self.object, self.object.records(), [result])
+        return self.get_back_url() + (placed[0].url if placed else "")

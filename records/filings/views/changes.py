@@ -1,0 +1,154 @@
+"""A 変更 starts on the accepted sheet: choose a cell, then give its answer, the day and the reason."""
+
+from copy import copy
+from datetime import date
+
+from django.contrib import messages
+from django.http import HttpRequest, HttpResponse, QueryDict
+from django.shortcuts import render
+from django.urls import reverse
+from django.utils.functional import cached_property
+
+from common.views import answer_form
+from history import conflicts
+from history.errors import DomainError, StaleEdit
+from organization import rules
+from records.filings import services
+from records.filings.forms import ChangeForm
+from records.filings.links import question_url, sheet_url
+from records.filings.margins import MarginSheet
+from records.filings.topics import Topic, extension_topic, find_topic
+from records.filings.unprinted import UnprintedAnswers
+from records.filings.views.base import cell_url, go_to_cell, question_context
+from records.models import Proposal, RecordVersion
+from records.models.record_versions import under_way
+from records.proposals.services.errors import ChangeTooEarly, ChangeTooLate
+from records.proposals.views.base import RecordFormView
+from records.register.forms.revisions import BeginChangeForm
+from records.register.services import amending
+from records.register.superseded import current_version
+from records.sheets.forms.by_kind import FORMS
+from records.sheets.forms.records import RecordForm
+from records.sheets.kinds import kind_of
+from records.sheets.stale import in_words_of
+from registry.coming import timeline_of
+from web.refusals import refusals_in
+from web.side_effects import side_effects_as_message
+
+
+class ReviseRecordView(RecordFormView):
+    """`?continuing` opens the period. A released POST, which has no `lock`, begins the 変更 with an unchanged copy."""
+
+    object: RecordVersion
+    form_class = BeginChangeForm
+    form_takes = {"editor": "editor"}
+    error_fields = {ChangeTooEarly: "starts_on"}
+    service = amending.revise_record
+    submit_label = "変更の案件を作成"
+    success_message = "変更の案件を作成しました。"
+
+    @cached_property
+    def editor(self) -> RecordForm:
+        return FORMS[kind_of(self.object).code](instance=copy(self.object))
+
+    @cached_property
+    def topic(self) -> Topic | None:
+        record = self.object
+        if "continuing" in self.request.GET:
+            return extension_topic(record)
+        return find_topic(record, [record], self.request.GET)
+
+    @property
+    def known_day(self) -> date | None:
+        """A record goes on from its end, and one that has not begun is changed from its first day."""
+        record = self.object
+        if "continuing" in self.request.GET:
+            return record.valid_to
+        return record.valid_from if record.valid_from and record.valid_from > self.today else None
+
+    def get(self, request: HttpRequest, *args: object, **kwargs: object) -> HttpResponse:
+        if current_version(self.object) != self.object:
+            return super().get(request, *args, **kwargs)
+        try:
+            amending.require_latest(self.object)
+        except DomainError as refusal:
+            return self._show_sheet(refusal)
+        return self._ask(None, self.topic) if self.topic else self._show_sheet(None)
+
+    def post(self, request: HttpRequest, *args: object, **kwargs: object) -> HttpResponse:
+        if self.topic and "lock" in request.POST:
+            return self._ask(request.POST, self.topic)
+        return super().post(request, *args, **kwargs)
+
+    def get_next_url(self, result: Proposal) -> str | Proposal:
+        """Lead a released POST to the first field that it names."""
+        records = result.records()
+        names = self.request.POST.getlist("changes")
+        if records and names:
+            return question_url(records[0], field=names[0])
+        if records and self.request.POST.get("starts_on"):
+            return sheet_url(records[0])
+        return result
+
+    def _show_sheet(self, refusal: DomainError | None) -> HttpResponse:
+        record = self.object
+        margin = MarginSheet(record)
+        versions = timeline_of(record).versions(record)
+        context: dict[str, object] = {
+            "record": record,
+            "margin": margin,
+            "unprinted": UnprintedAnswers(record, [record], margin.printed),
+            "refusal": refusal,
+            "may_edit": refusal is None,
+        }
+        if refusal is None:
+            margin.offer_changes([record])
+            coming = versions.filter(valid_from__gt=self.today, is_superseded=False).exclude(pk=record.pk)
+            context["coming"] = [(version, question_url(version)) for version in coming.order_by("valid_from")]
+        else:
+            drafts = rules.permitted(versions.filter(under_way()), self.user, kind_of(record).view_page)
+            context["draft"] = drafts.first()
+        return render(self.request, "records/filings/revise.html", context)
+
+    def _ask(self, data: QueryDict | None, topic: Topic) -> HttpResponse:
+        record = self.object
+        asked = ChangeForm(data, record, topic, self.known_day)
+        form = self.new_sections.form(lambda: asked.form)
+        context = question_context(asked) | {"back_url": question_url(record)}
+        if asked.is_valid():
+            with refusals_in(form):
+                try:
+                    return self._begin(asked)
+                except (ChangeTooEarly, ChangeTooLate) as refusal:
+                    form.add_error(asked.day_field, str(refusal))
+                except StaleEdit as stale:
+                    context["differences"] = conflicts.conflicts(form, stale.current, asked.values, in_words_of(record))
+                    raise
+                except services.OtherVersion as other:
+                    context |= self._turn_to(other.version, asked)
+                    raise
+        return answer_form(self.request, "records/filings/change.html", context, invalid=form.is_bound)
+
+    def _begin(self, asked: ChangeForm) -> HttpResponse:
+        given = asked.form.cleaned_data
+        with side_effects_as_message(self.request):
+            proposal = services.revise_cell(
+                self.object,
+                page=asked.arguments(),
+                starts_on=asked.starts_on,
+                reason=given["reason"],
+                token=given["token"],
+                actor=self.user,
+            )
+        messages.success(self.request, self.success_message)
+        return go_to_cell(self.request, cell_url(self.user, proposal, 1, asked.topic.cell))
+
+    def _turn_to(self, version: RecordVersion, asked: ChangeForm) -> dict[str, object]:
+        """Show that version's wording beside what was typed, and send the form to it next time."""
+        data = self.request.POST.copy()
+        data["lock"] = str(version.lock)
+        asked.form.data = data
+        return {
+            "action": reverse("revise_record", args=[kind_of(version), version.pk], query=self.request.GET),
+            "other_wording": conflicts.conflicts(asked.form, version, asked.page.values, in_words_of(version)),
+        }

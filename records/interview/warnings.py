@@ -1,0 +1,26 @@
+"""What a changed answer leaves behind, said on the next page."""
+
+from collections.abc import Sequence
+
+from django.contrib import messages
+
+from organization.http import SignedInRequest
+from records.models import RecordVersion
+from records.review.checks.procedures import chosen_for
+from records.sheets.kinds import kind_of
+
+
+def warn_of_sentences(request: SignedInRequest, remaining: Sequence[str]) -> None:
+    for label in remaining:
+        messages.warning(
+            request,
+            f"「{label}」の回答を変更しました。修正した文や資料に、以前の内容が残っていないか確認してください。",
+        )
+
+
+def warn_of_spare_sheets(request: SignedInRequest, before: RecordVersion, records: Sequence[RecordVersion]) -> None:
+    """An answer that is taken back removes no sheet: somebody may have written in it."""
+    called = {*chosen_for(before)} & {*map(kind_of, records)}
+    for kind in called - {kind for sheet in records for kind in chosen_for(sheet)}:
+        words = "不要な場合は、「回答の確認」で「この記録票を削除」を押してください。"
+        messages.warning(request, f"回答を変更しましたが、{kind.label}は残っています。{words}")

@@ -1,0 +1,238 @@
+"""回答の確認: a draft is corrected on its sheet, and a 変更 starts on the sheet in force."""
+
+import re
+from datetime import timedelta
+
+import pytest
+from django.urls import reverse
+from django.utils import timezone
+
+from common.wareki import PartialDate
+from history.writing import SYSTEM
+from notices.models import Notice
+from organization.models import Role
+from records.filings.links import question_url, sheet_url
+from records.models import Proposal
+from records.proposals.services import steps
+from records.register.services import record_ends
+from records.review.commenting import places_of
+from records.review.services.comments import comment_on_proposal
+from records.sheets.kinds import KINDS, OUTSOURCING
+from records.states import Route, Status
+from tests.ending import end_transaction
+from tests.organization.factories import person
+from tests.records import factories as made
+from tests.records.test_interview import answer_all, start
+from tests.visiting import Visitor, words_of
+from tests.writes import nothing_written, rolled_back
+
+pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("module_layouts")]
+SOON = timezone.localdate() + timedelta(days=30)
+LATER = SOON + timedelta(days=60)
+COMMENT = "経費削減の効果も記載してください。"
+CATEGORIES = {"sensitive_data": "yes", "number_data": "unconfirmed"}
+WHEN_AND_WHY = {"starts_on": str(SOON), "reason": "連絡に必要なため"}
+
+
+def give_back(proposal, fields):
+    """Return a draft with a comment on each of `fields` ({part: names})."""
+    office = person(Role.OFFICE)
+    proposal = steps.approve_proposal(
+        steps.request_approval(proposal, actor=SYSTEM), actor=SYSTEM, on=made.SUBMITTED_ON
+    )
+    for part, names in fields.items():
+        places = [place for place in places_of(part) if place.name in names]
+        comment_on_proposal(proposal, part=part, places=places, texts=dict.fromkeys(names, COMMENT), actor=office)
+    return steps.return_proposal(proposal, reason="修正してください。", actor=office)
+
+
+def clerk_of(proposal):
+    return Visitor(person(Role.CLERK, proposal.department))
+
+
+def resume(visitor, proposal):
+    return visitor.open(reverse("resume_proposal", args=[proposal.pk]))
+
+
+def press(visitor, page, label, **typed):
+    buttons = [button for button in page.buttons() if words_of(button) == label]
+    assert buttons, str(page)
+    return visitor.press(page, buttons[0], typed)
+
+
+def cell(page, key):
+    return words_of(page.root.get_element_by_id(f"cell-{key}"))
+
+
+def main_buttons(page):
+    return [words_of(button) for button in page.primary()]
+
+
+def contract(**values):
+    return made.the_record(made.proposal_in(Status.NOTIFIED, OUTSOURCING, items="氏名", **values))
+
+
+@pytest.mark.parametrize("code", KINDS)
+def test_every_field_that_takes_a_comment_is_answered_from_that_comment(code):
+    record = made.the_record(made.draft(KINDS[code]))
+    proposal = give_back(record.proposal, {record: [place.name for place in places_of(record)]})
+    clerk = clerk_of(proposal)
+    sheet = resume(clerk, proposal)
+    assert proposal.comments.count() > 20
+    for comment in proposal.comments.all():
+        edit_url, reply_url = sheet.root.get_element_by_id(f"comment-{comment.pk}").xpath(".//@action | .//a/@href")
+        question = clerk.open(edit_url)
+        names = question.fields(question.root.get_element_by_id("questions"))
+        assert comment.field in {name.partition(".")[0] for name in names}
+        assert COMMENT in question.response.text
+        clerk.client.post(reply_url, {"reply": "記載のとおりです。"})
+    assert main_buttons(resume(clerk, proposal)) == ["承認依頼"]
+
+
+def test_a_returned_filing_opens_on_its_comment_and_goes_on_once_all_are_answered(client):
+    answer_all(client, start(client, "outsourcing", "linkage"))
+    linkage = Proposal.objects.get().records()[1]
+    proposal = give_back(linkage.proposal, {linkage: ["purpose", "volume"]})
+    clerk = clerk_of(proposal)
+    page = clerk.open(Notice.objects.filter(text__contains="差し戻しました").first().url)
+    assert main_buttons(page) == ["コメントに対応（残り2件）"]
+    assert page.root.xpath("//*[@autofocus]/@aria-label") == ["電算結合の目的"]
+    assert "「委託理由」にも反映します" in cell(page, "purpose")
+    with rolled_back():  # as a released program does
+        version = page.response.context["form"]["version"].value()
+        assert clerk.client.post(page.url, {"version": version}).status_code == 303
+    assert main_buttons(press(clerk, page, "修正を保存")) == ["コメントに対応（残り2件）"]
+    with nothing_written():
+        assert press(clerk, page, "修正を保存", purpose="").status == 422
+        assert press(clerk, page, "回答を保存").status == 422
+
+    mended = press(clerk, page, "修正を保存", purpose="経費を削減するため。")
+    assert [sheet.purpose for sheet in proposal.records()] == ["経費を削減するため。"] * 2
+    assert proposal.comments.get(field="purpose").state == "done"
+    stale = press(clerk, page, "修正を保存", purpose="古い画面の入力")
+    assert (stale.status, "古い画面の入力" in stale.response.text) == (422, True)
+    press(clerk, press(clerk, mended, "回答を保存", reply="実績どおりです。"), "承認依頼")
+    assert press(clerk, page, "修正を保存", purpose="遅い入力").status == 409
+
+    head = Visitor(person(Role.HEAD, proposal.department))
+    approval = head.open(reverse("approve_proposal", args=[proposal.pk], query={"sheet": 2}))
+    assert "差戻し時：案内のため。" in cell(approval, "purpose")
+    assert "実績どおりです。" in approval.response.text
+    assert not [link for link in approval.buttons() if words_of(link).startswith("変更")]
+    press(head, approval, "承認")
+    review = Visitor(person(Role.OFFICE)).open(reverse("accept_proposal", args=[proposal.pk]))
+    assert "実績どおりです。" in review.response.text
+
+
+def test_a_sentence_opens_its_own_choice(client):
+    answer_all(client, start(client, "outsourcing"))
+    proposal = Proposal.objects.get()
+    clerk = clerk_of(proposal)
+    question = press(clerk, resume(clerk, proposal), "変更：消去の時期")
+    assert len(question.root.find_class("question")) == 1
+    assert "契約の終了時に、バックアップ" in cell(press(clerk, question, "保存", erasure="contract_end"), "protection")
+
+
+def test_a_comment_on_a_removed_sheet_or_an_edited_title_holds_nothing_up():
+    proposal = made.draft()
+    spare = made.add_sheet(proposal, OUTSOURCING)
+    proposal.refresh_from_db()
+    proposal = give_back(proposal, {spare: ["work"], proposal: ["title"]})
+    clerk = clerk_of(proposal)
+    press(clerk, resume(clerk, proposal), "この記録票を削除")
+    page = resume(clerk, proposal)
+    assert main_buttons(page) == ["コメントに対応（残り1件）"]
+    press(clerk, press(clerk, page, "修正：件名"), "保存", title="別の件名")
+    assert main_buttons(resume(clerk, proposal)) == ["承認依頼"]
+
+
+def test_an_end_is_checked_and_answered_on_the_same_page():
+    record = contract()
+    actor = person(Role.CLERK, record.proposal.department)
+    proposal = record_ends.end_record(
+        record, title="終了", ends_on=SOON, reason="廃止", token=made.token(), actor=actor
+    )
+    give_back(proposal, {made.the_record(proposal): ["reason"]})
+    clerk = Visitor(actor)
+    press(clerk, press(clerk, resume(clerk, proposal), "変更：終了の理由"), "保存", reason="事業の廃止")
+    page = resume(clerk, proposal)
+    assert (main_buttons(page), "事業の廃止" in page.response.text) == (["承認依頼"], True)
+
+
+@pytest.mark.parametrize("role", [Role.CLERK, Role.HEAD])
+def test_no_link_of_a_draft_leads_to_the_editor(role):
+    proposal = made.draft(purpose="")
+    for kind in KINDS.values():
+        last = made.add_sheet(proposal, kind, activity_name="別の業務")
+    visitor = Visitor(person(role, proposal.department))
+    sheet = visitor.open(sheet_url(last))
+    assert sheet.root.xpath("//@data-sheet") == ["provision-record"]
+    others = [visitor.open(reverse(route, args=[proposal.pk])) for route in ("view_proposal", "proposal_checks")]
+    for page in [sheet, *others]:
+        assert page.status == 200
+        assert not re.search(r"/records/[a-z-]+/\d+/edit/", page.response.text)
+
+
+@pytest.mark.parametrize("code", KINDS)
+def test_a_change_of_the_items_takes_the_cell_the_categories_the_day_and_the_reason(code):
+    record = made.the_record(made.migrated(KINDS[code]))
+    clerk = clerk_of(record.proposal)
+    key = "kinds" if code == "out-of-purpose" else "items"
+    typed = WHEN_AND_WHY | {"*items": "氏名、病歴", "kinds": ["health"]}
+    end_transaction()
+    with nothing_written():
+        sheet = clerk.open(question_url(record))
+        question = clerk.press(sheet, sheet.root.xpath(f"//*[@id='cell-{key}']//a")[0])
+        assert not question.root.xpath("//input[@type='radio'][@checked]")
+        refused = press(clerk, question, "変更の案件を作成", **typed)
+        assert set(refused.response.context["form"].errors) == set(CATEGORIES)
+    for _click in range(2):
+        page = press(clerk, refused, "変更の案件を作成", **CATEGORIES)
+        assert "変更前：" in cell(page, key)
+    draft = record.replaced_by.get()
+    assert (KINDS[code].period(draft)[0], draft.sensitive_data, draft.number_data) == (SOON, "yes", "")
+    assert WHEN_AND_WHY["reason"] in page.response.text
+    again = press(clerk, clerk.open(question.url), "手続中の案件を開く")
+    assert again.url == reverse("request_approval", args=[draft.proposal_id])
+
+
+def test_a_change_that_is_refused_leaves_no_draft():
+    record = contract()
+    clerk = clerk_of(record.proposal)
+    question = clerk.open(question_url(record, cell="work"))
+    for typed, words in [({}, "変更前と同じ"), ({"work": "別の作業", "starts_on": "R1.5.1"}, "より後の日")]:
+        assert words in press(clerk, question, "変更の案件を作成", **WHEN_AND_WHY | typed).response.text
+    assert not record.replaced_by.exists()
+
+
+def test_a_change_after_a_coming_version_shows_that_version_before_it_overwrites_it():
+    record = contract()
+    change = made.change_of(record, continues_from=PartialDate.of(SOON), items="氏名、住所", work="新しい作業")
+    coming = made.the_record(made.accepted_under_the_act(change, Route.NOTIFICATION))
+    clerk = clerk_of(record.proposal)
+    typed = WHEN_AND_WHY | CATEGORIES | {"starts_on": str(LATER), "items": "氏名、病歴"}
+    refused = press(clerk, clerk.open(question_url(record, cell="items")), "変更の案件を作成", **typed)
+    assert "氏名、住所" in words_of(refused.root.xpath("//table")[0])
+    press(clerk, refused, "変更の案件を作成", items="氏名、住所、病歴")
+    draft = coming.replaced_by.get()
+    assert (draft.items, draft.work) == ("氏名、住所、病歴", "新しい作業")
+
+
+def test_a_change_of_the_contractor_asks_whether_it_is_the_same_company():
+    record = contract(contract_number="第1号")
+    clerk = clerk_of(record.proposal)
+    question = clerk.open(question_url(record, cell="partner"))
+    asked = press(clerk, question, "変更の案件を作成", partner_name="見本商事", **WHEN_AND_WHY)
+    for answer, number in {"same": "第1号", "another": ""}.items():
+        with rolled_back():
+            press(clerk, asked, "変更の案件を作成", same_company=answer)
+            assert record.replaced_by.get().contract_number == number
+
+
+def test_a_record_goes_on_from_the_day_after_its_end():
+    record = contract(continues_from="", period_from="R5.4.1", period_to=PartialDate.of(SOON))
+    clerk = clerk_of(record.proposal)
+    question = clerk.open(question_url(record, continuing="1"))
+    page = press(clerk, question, "変更の案件を作成", period_to=str(LATER), reason="延長")
+    assert main_buttons(page) == ["承認依頼"]
+    assert OUTSOURCING.period(record.replaced_by.get()) == (record.valid_to, LATER + timedelta(days=1))

@@ -1,6 +1,7 @@
 """評価書のファイル: for what they are kept, and who may read them."""
 
 from assessments.models import AssessedWork
+from assessments.uploads import published_uploads
 from files import purposes
 from files.kinds import MEGABYTE, FileType
 from files.purposes import Reach
@@ -13,4 +14,8 @@ def register_purposes() -> None:
     """Called once, while the application starts."""
     types = frozenset({FileType.PDF, FileType.XLSX})  # the Commission's forms are Excel sheets
     may_read = purposes.readers_of(AssessedWork, "assessments__sheets__file")  # also of a version taken back
-    purposes.register(purposes.Purpose(SHEET, "特定個人情報保護評価書", types, LIMIT, may_read, reach=Reach.OUTGOING))
+    purposes.register(
+        purposes.Purpose(
+            SHEET, "特定個人情報保護評価書", types, LIMIT, may_read, reach=Reach.OUTGOING, published=published_uploads
+        )
+    )

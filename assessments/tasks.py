@@ -14,6 +14,7 @@ from assessments.points import PointKind
 from assessments.standing import Standing, standings
 from assessments.steps import NOT_POSTED, Progress
 from common.wareki import format_date
+from files.gate.models import Interim
 from files.gate.queries import HELD, clearance_of
 from files.models import ExposureReview
 from organization import modules
@@ -147,8 +148,11 @@ def _outdated(row: Assessment) -> str:
     if any(sheet.is_removed and sheet.pk in shown["sheets"] for sheet in row.sheets.all()):
         return "掲載した評価書の添付が取り消されたため、公表ページに表示されていません。"
     sheets: Iterable[Any] = row.sheets.all()
-    if any(sheet.clearance == HELD and not sheet.is_in_review and sheet.pk in shown["sheets"] for sheet in sheets):
+    handlings = {sheet.clearance for sheet in sheets if not sheet.is_in_review and sheet.pk in shown["sheets"]}
+    if HELD in handlings:
         return "掲載した評価書に非表示の内容の指摘があるため、公表ページでの掲載を保留しています。"
+    if Interim.ONLINE in handlings:
+        return "掲載中の評価書は、再検査の結果、確認が必要です。PDFに差し替えるか、取扱いを登録してください。"
     days = {"hearing": row.hearing_words, "published_on": format_date(row.published_on) if row.published_on else ""}
     is_changed = any(shown.get(key, words) != words for key, words in days.items())
     return "掲載した後に、意見聴取の期間または公表日が変わりました。" if is_changed else ""

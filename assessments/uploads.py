@@ -4,7 +4,7 @@ from collections.abc import Iterator, Sequence
 from datetime import date, datetime
 
 from assessments.models import Assessment, AssessmentSheet
-from files.gate.exposures import SentUpload
+from files.gate.sent_uploads import SentUpload
 from files.models import StoredFile
 
 
@@ -30,4 +30,12 @@ def published_uploads() -> Iterator[SentUpload]:
             first_shown.setdefault(key, at)
     for sheet in AssessmentSheet.objects.filter(pk__in=first_shown).select_related("file", "assessment__work"):
         work = sheet.assessment.work
-        yield SentUpload(sheet.file, f"{work}の{sheet}", work.get_absolute_url(), first_shown[sheet.pk], is_whole=True)
+        is_online = not sheet.is_removed and sheet.pk in (sheet.assessment.shown or {}).get("sheets", ())
+        yield SentUpload(
+            sheet.file,
+            f"{work}の{sheet}",
+            work.get_absolute_url(),
+            first_shown[sheet.pk],
+            is_whole=True,
+            is_online=is_online,
+        )

@@ -3,6 +3,7 @@
 from django.db.models import Q
 
 from councils.models import CouncilLetter, LetterKind
+from councils.papers.uploads import bound_uploads
 from dispatches.models import Dispatch
 from files import purposes
 from files.kinds import MEGABYTE, TEXTS, FileType
@@ -31,18 +32,40 @@ def register_purposes() -> None:
     )
     pdfs = frozenset({FileType.PDF})
     purposes.register(purposes.Purpose(CONVOCATION, "開催通知", pdfs, LIMIT, _may_read_meetings, reach=Reach.GENERATED))
-    purposes.register(purposes.Purpose(PAPERS, "会議資料", pdfs, MOST, _may_read_meetings, reach=Reach.OUTGOING))
+    purposes.register(
+        purposes.Purpose(
+            PAPERS,
+            "会議資料",
+            pdfs,
+            MOST,
+            _may_read_meetings,
+            reach=Reach.OUTGOING,
+            approves=_approves_letter,
+            bound_from=bound_uploads,
+        )
+    )
     purposes.register(purposes.Purpose(LETTERS, "諮問書・答申書", pdfs, MOST, _may_read_letter, reach=Reach.GENERATED))
     purposes.register(
-        purposes.Purpose(OPINIONS, "別に作成した答申書", pdfs, MOST, _may_read_letter, reach=Reach.OUTGOING)
+        purposes.Purpose(
+            OPINIONS,
+            "別に作成した答申書",
+            pdfs,
+            MOST,
+            _may_read_letter,
+            reach=Reach.OUTGOING,
+            approves=_approves_letter,
+        )
     )
 
 
 def _may_read_letter(user: User, stored: StoredFile) -> bool:
     """A letter's approver reads its PDF too, while it is a draft."""
     letters = CouncilLetter.objects.filter(Q(file=stored) | Q(upload=stored))
-    if rules.permitted(letters, user, "view_councilletter").exists():
-        return True
+    return rules.permitted(letters, user, "view_councilletter").exists() or _approves_letter(user, stored)
+
+
+def _approves_letter(user: User, stored: StoredFile) -> bool:
+    letters = CouncilLetter.objects.filter(Q(file=stored) | Q(upload=stored))
     dispatches = Dispatch.objects.filter(kind=CouncilLetter.PAPER_KIND, row__in=letters.values("pk"))
     return rules.permitted(dispatches, user, "approve_dispatch").exists()
 

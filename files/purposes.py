@@ -1,6 +1,6 @@
 """保管の目的: what may be stored for what, and who may read it; the applications above register theirs."""
 
-from collections.abc import Callable
+from collections.abc import Callable, Iterable
 from dataclasses import dataclass
 from enum import Enum, auto
 from typing import TYPE_CHECKING
@@ -11,6 +11,7 @@ from files.kinds import FileType
 from organization import rules
 
 if TYPE_CHECKING:
+    from files.gate.sent_uploads import SentUpload
     from files.models import StoredFile
     from organization.models import User
 
@@ -37,6 +38,13 @@ class Purpose:
     is_uploaded  False where only the application makes the files: then their content needs no bounds
     opens     gives the content of one that lies encrypted; None: it is handed out as it lies
     reach     whether its files leave the office; a test requires it of every purpose
+
+    Only the gate asks these, of a purpose whose uploads leave the office:
+
+    approves    whether a person approves the paper that holds the file, and so needs the original
+    published   the uploads that an earlier release may have put on the public pages unchecked
+    bound_from  the uploads in a packet that the application has bound; None for a file that is an upload itself
+    redraws     gives a picture as it goes out
     """
 
     code: str
@@ -49,6 +57,10 @@ class Purpose:
     is_uploaded: bool = True
     opens: Callable[["StoredFile"], bytes] | None = None
     reach: Reach | None = None
+    approves: Callable[["User", "StoredFile"], bool] = lambda user, stored: False
+    published: Callable[[], Iterable["SentUpload"]] = tuple
+    bound_from: Callable[["StoredFile"], list["SentUpload"] | None] = lambda stored: None
+    redraws: Callable[["StoredFile"], bytes] | None = None
 
     @property
     def is_gated(self) -> bool:

@@ -6,6 +6,7 @@ from django.views.decorators.cache import cache_control
 from django.views.decorators.http import require_GET
 
 from files import purposes, services
+from files.gate.originals import open_for
 from files.kinds import MEDIA_TYPES, SHOWN, FileType
 from files.models import StoredFile
 
@@ -17,7 +18,7 @@ SANDBOX = "sandbox; default-src 'none'; frame-ancestors 'none'"
 def download_file(request: HttpRequest, pk: int) -> FileResponse:
     """ファイルを開く: shown by the browser where it is harmless, else (or with ?download=1) handed over to be kept.
 
-    404 for who may not read it, as for what does not exist.
+    404 for who may not read it, as for what does not exist. Some readers get a copy (files.gate.originals).
     """
     stored = get_object_or_404(StoredFile, pk=pk)
     if not services.may_read(request.user, stored):
@@ -25,12 +26,8 @@ def download_file(request: HttpRequest, pk: int) -> FileResponse:
     kind = FileType(stored.type)
     harmless = kind in SHOWN and not stored.is_active and purposes.get(stored.purpose).shown
     shown = harmless and request.GET.get("download") != "1"
-    response = FileResponse(
-        services.open_content(stored),
-        as_attachment=not shown,
-        filename=stored.name,
-        content_type=MEDIA_TYPES[kind],
-    )
+    name, content = open_for(request.user, stored)
+    response = FileResponse(content, as_attachment=not shown, filename=name, content_type=MEDIA_TYPES[kind])
     response.headers["X-Content-Type-Options"] = "nosniff"
     if kind != FileType.PDF or not shown:  # the browsers' viewers of PDF do not run in a sandbox
         response.headers["Content-Security-Policy"] = SANDBOX

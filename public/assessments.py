@@ -15,7 +15,7 @@ from files.gate.queries import HELD, clearance_of
 from files.gate.services import outgoing_file
 from public.entries import Event, Ref
 from public.fields import ASSESSMENT_FIELDS
-from public.framing import for_everybody, show, stored_download, today
+from public.framing import for_everybody, hides_file_names, show, stored_download, today
 from public.setting import Setting
 
 KIND = "assessments"
@@ -83,11 +83,12 @@ def page(request: HttpRequest) -> HttpResponse:
 
 
 @for_everybody
+@hides_file_names
 def file(request: HttpRequest, pk: int, suffix: str) -> FileResponse:
     """A 評価書, under a name of its own: that of the upload is not public."""
     sheet = _sheets(Assessment.objects.on_site(today().today)).filter(pk=pk, file__type=suffix).first()
     if sheet is None or sheet.pk not in sheet.assessment.shown["sheets"] or sheet.clearance == HELD:
         raise Http404
     # A public request examines nothing. What an earlier release put up is inspected by files.gate.exposures.
-    stored = outgoing_file(sheet.file) if sheet.clearance else sheet.file
+    stored = outgoing_file(sheet.file) if sheet.clearance == Clearance.COPY else sheet.file
     return stored_download(stored, f"assessment-{Path(request.path).name}")

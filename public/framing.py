@@ -1,5 +1,6 @@
 """公表のページの枠: what every page for everybody shares."""
 
+import logging
 from collections.abc import Callable
 from contextvars import ContextVar
 from functools import wraps
@@ -19,9 +20,12 @@ from common.paging import ListPage, page_of
 from files.kinds import MEDIA_TYPES, FileType
 from files.models import StoredFile
 from files.services import open_content
+from history.errors import DomainError
 from public import setting
 from public.registers import open_today
 from public.setting import Setting
+
+logger = logging.getLogger(__name__)
 
 View = Callable[..., HttpResponseBase]
 EXPORTED: ContextVar[Setting | None] = ContextVar("exported_setting", default=None)
@@ -31,6 +35,23 @@ def for_everybody(view: View) -> View:
     """A page that is read without signing in, the same for all: asked for again only when it has changed."""
     guarded = cache_control(public=True, max_age=60)(conditional_page(require_safe(view)))
     return wraps(view)(login_not_required(csrf_exempt(guarded)))
+
+
+def hides_file_names(view: View) -> View:
+    """A refusal names the upload, which is for staff only: the office still gets it from an export."""
+
+    @wraps(view)
+    def guarded(request: HttpRequest, **kwargs: object) -> HttpResponseBase:
+        try:
+            return view(request, **kwargs)
+        except DomainError as refusal:
+            if EXPORTED.get():
+                raise
+            logger.warning("a published file could not be served: %s", type(refusal).__name__)
+            page: HttpResponse = show(request, "file_unavailable", today(), {}, status=409)
+            return page
+
+    return guarded
 
 
 def today() -> Setting:

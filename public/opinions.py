@@ -18,7 +18,7 @@ from history.memo import Memo
 from printing import sheets
 from public.councils import published_minutes
 from public.entries import Event, Ref
-from public.framing import for_everybody, inline_pdf, show, stored_download, today
+from public.framing import for_everybody, hides_file_names, inline_pdf, show, stored_download, today
 from search import words
 
 KIND = "opinions"
@@ -103,6 +103,7 @@ def page(request: HttpRequest, key: UUID) -> HttpResponse:
 
 
 @for_everybody
+@hides_file_names
 def pdf(request: HttpRequest, key: UUID) -> HttpResponseBase:
     """An attached PDF is a download under a name of its own, because it was made elsewhere."""
     opinion = queries.published().filter(publication__key=key).first()

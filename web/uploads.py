@@ -25,6 +25,8 @@ def warn_of_concealed_content(request: HttpRequest) -> None:
             continue
         except StoreAway:  # the step is saved, and the gate examines the file before it goes out
             continue
+        file = FlaggedFile(stored, inspection)
         if inspection.is_held:
-            summary = FlaggedFile(stored, inspection).summary
-            messages.warning(request, f"{summary}このままでは、配布・公表できません。")
+            messages.warning(request, f"{file.summary}このままでは、配布・公表できません。{file.advice}")
+        elif inspection.uses_copy:
+            messages.info(request, f"「{stored.name}」は、{file.state}")

@@ -7,9 +7,11 @@ from django.urls import reverse
 from django.utils.http import url_has_allowed_host_and_scheme
 from django.views.decorators.http import require_GET
 
+from files import purposes
 from files.gate import exposures, services
 from files.gate.forms import ClearanceForm, ConclusionForm
-from files.gate.queries import needs_inspection
+from files.gate.originals import needs_original
+from files.gate.queries import FlaggedFile, flagged, needs_inspection
 from files.models import ExposureReview, FileInspection, StoredFile
 from files.services import may_read
 from history.errors import DomainError
@@ -26,7 +28,7 @@ _TEMPLATE = "administration/file_findings.html"
 def file_findings(request: SignedInRequest, pk: int) -> HttpResponse:
     """Show what a file holds and does not show, to whoever may read the file."""
     stored = _find(request.user, pk)
-    inspection = services.inspect_file(stored) if needs_inspection(stored) else None
+    inspection = services.inspect_file(stored) if _is_examined(stored) else None
     form = ClearanceForm()
     if inspection:
         form.offer(inspection)
@@ -45,7 +47,7 @@ class ClearFileView(ServiceFormView):
 
     def get_object(self) -> FileInspection:
         self.stored = _find(self.user, self.kwargs["pk"])
-        if not needs_inspection(self.stored):
+        if not _is_examined(self.stored):
             raise DomainError("このファイルは、検査の対象ではありません。")
         return services.inspect_file(self.stored)
 
@@ -71,10 +73,19 @@ class ReviewExposuresView(ServiceFormView):
     success_url = "home"
 
     def get_initial(self) -> Context:
-        return dict(ExposureReview.objects.values("conclusion").first() or {})
+        return dict(exposures.reviews().values("conclusion").first() or {})
 
     def page_context(self, form: ConclusionForm) -> Context:
-        return {"review": ExposureReview.objects.first()}
+        reviews = [(review, _lines(review)) for review in exposures.reviews()]
+        return {"reviews": reviews, "has_run": ExposureReview.objects.exists()}
+
+
+def _lines(review: ExposureReview) -> list[Context]:
+    """Add to each stored line how its file goes out now."""
+    uploads = StoredFile.objects.in_bulk([line["file"] for line in review.exposures])
+    by_content = {(file.stored.digest, file.stored.purpose): file.state for file in flagged(uploads.values())}
+    states = {key: by_content.get((stored.digest, stored.purpose), "") for key, stored in uploads.items()}
+    return [line | {"state": states.get(line["file"], "")} for line in review.exposures]
 
 
 def _find(user: User, pk: int) -> StoredFile:
@@ -84,9 +95,22 @@ def _find(user: User, pk: int) -> StoredFile:
     return stored
 
 
+def _is_examined(stored: StoredFile) -> bool:
+    """A packet is not, since its uploads are."""
+    return needs_inspection(stored) and purposes.get(stored.purpose).bound_from(stored) is None
+
+
 def _context(user: User, stored: StoredFile, inspection: FileInspection | None) -> Context:
-    decided = inspection.history.latest("history_id") if inspection and inspection.clearance else None
-    return {"stored": stored, "inspection": inspection, "decided": decided, "may_clear": rules.may(user, "clear_file")}
+    context: Context = {"stored": stored, "inspection": inspection}
+    if inspection is None or not inspection.has_findings:
+        return context
+    if inspection.clearance:
+        context["decided"] = inspection.history.filter(action="clear_file").order_by("history_id").last()
+    return context | {
+        "file": FlaggedFile(stored, inspection),
+        "may_clear": rules.may(user, "clear_file"),
+        "gets_original": inspection.is_passed or needs_original(user, stored),
+    }
 
 
 def _local(url: str) -> str:

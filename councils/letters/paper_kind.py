@@ -13,6 +13,7 @@ from dispatches.kinds import COUNCIL, Description, LayoutUse, Options, PaperKind
 from dispatches.models import Approval, Dispatch, Status, Way
 from dispatches.omissions import sheet_use
 from dispatches.services.rows import of_draft
+from files.gate.queries import flagged
 from history.errors import DomainError
 from history.facts import ChangedFact, Fact
 from history.writing import Actor
@@ -76,6 +77,8 @@ class CouncilLetters(PaperKind):
     def cautions(self, row: CouncilLetter) -> Iterator[str]:
         if row.upload_id:
             yield "別に作成したPDFを発出します。PDFを開いて、内容を確認してください。"
+        for upload in flagged([row.upload]):
+            yield f"「{upload.stored.name}」は、{upload.state}"
 
     def case_began_on(self, row: CouncilLetter) -> date:
         return row.item.meeting.held_on if row.is_opinion else date.min

@@ -45,9 +45,10 @@ def view_councilletter(request: SignedInRequest, pk: int) -> HttpResponse:
         "mark": kinds.get(letter.PAPER_KIND).marks([pk]).get(pk, ""),
         "is_online": queries.published().filter(pk=pk).exists(),
         "may": rules.allowed(request.user, _ACTIONS, letter),
+        "flagged_files": flagged([letter.upload]),
     }
     if rules.may(request.user, issues.ACTION):
-        context |= {"steps": letter_steps(letter), "flagged_files": flagged([letter.upload])}
+        context["steps"] = letter_steps(letter)
         if queries.with_conditions().filter(pk=pk).exists():
             context |= {"offers_conditions": True, "follow_ups": letter.item.follow_ups.all()}
     return render(request, "councils/letter.html", context)

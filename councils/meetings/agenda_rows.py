@@ -9,6 +9,7 @@ from councils.agenda.services.agenda import fits
 from councils.meetings.letter_cells import LetterCell
 from councils.models import MeetingAttachment, MeetingPaper
 from councils.papers.readiness import unfinished_papers
+from files.gate.queries import FlaggedFile
 from records.states import Status
 
 
@@ -17,6 +18,7 @@ class PaperCell:
     paper: MeetingPaper
     attachments: list[MeetingAttachment]
     is_draft: bool
+    flagged_files: Sequence[FlaggedFile]
 
 
 @dataclass(frozen=True)
@@ -46,10 +48,13 @@ class AgendaRow:
 
 
 def agenda_rows(
-    parts: Sequence[Part], papers: Sequence[MeetingPaper], letters: Mapping[int, LetterCell]
+    parts: Sequence[Part],
+    papers: Sequence[MeetingPaper],
+    letters: Mapping[int, LetterCell],
+    flagged: Mapping[int, Sequence[FlaggedFile]],
 ) -> list[tuple[Part, list[AgendaRow]]]:
     """`papers` are the meeting's, with their attachments prefetched."""
-    cells = {paper.pk: _paper_cell(paper) for paper in papers}
+    cells = {paper.pk: _paper_cell(paper, flagged.get(paper.pk, ())) for paper in papers}
     blocks = []
     for part in parts:
         rows = [
@@ -65,9 +70,9 @@ def agenda_rows(
     return blocks
 
 
-def _paper_cell(paper: MeetingPaper) -> PaperCell:
+def _paper_cell(paper: MeetingPaper, flagged: Sequence[FlaggedFile]) -> PaperCell:
     attachments = [attachment for attachment in paper.attachments.all() if not attachment.is_removed]
-    return PaperCell(paper, attachments, is_draft=any(unfinished_papers([paper])))
+    return PaperCell(paper, attachments, is_draft=any(unfinished_papers([paper])), flagged_files=flagged)
 
 
 def _moves(place: int, part: Part, parts: Sequence[Part]) -> list[Move]:

@@ -10,7 +10,10 @@ from councils.papers.packet import papers_of, print_packet, print_paper
 from councils.papers.packet_contents import contents_digest
 from councils.papers.services import distribute, require_distributable
 from councils.papers.uploads import present_uploads
+from files.gate.queries import clean_keys
 from files.gate.services import WORKER_SECONDS, inspect_file
+from files.gate.verdicts import current_inspection
+from files.models import StoredFile
 from history.errors import DomainError
 from notices import jobs
 from notices.models import Job
@@ -30,7 +33,18 @@ class PaperGone(DomainError):
 
 def register_work() -> None:
     """Called once, while the application starts."""
-    jobs.register(KIND, work, name="資料の配布", repeatable=True, cancellable=True, interactive=True)
+    jobs.register(KIND, work, name="資料の配布", repeatable=True, cancellable=True, interactive=_is_interactive)
+
+
+def _is_interactive(job: Job) -> bool:
+    """A job with a file to examine queues with the long work, so behind an examination that is under way."""
+    return not job.arguments.get("examines")
+
+
+def _unexamined(meeting: Meeting, paper: int | None) -> list[StoredFile]:
+    papers = [candidate for candidate in meeting.papers.filter(is_removed=False) if paper in (None, candidate.pk)]
+    uploads = present_uploads(papers)
+    return [stored for stored in uploads.exclude(pk__in=clean_keys(uploads)) if current_inspection(stored) is None]
 
 
 def start(
@@ -55,6 +69,8 @@ def start(
         arguments["allow_missing"] = True
     if not is_sent:
         arguments["is_sent"] = False
+    if _unexamined(meeting, arguments.get("paper")):
+        arguments["examines"] = True
     title = f"{meeting}の{paper.label if paper else '資料一式'}"
     return jobs.start(KIND, title=title, owner=owner, arguments=arguments)
 
@@ -73,6 +89,7 @@ def work(
     paper: int | None = None,
     allow_missing: bool = False,
     is_sent: bool = True,
+    examines: bool = False,
 ) -> None:
     """The job: what is laid before the meeting at this moment becomes a 配布. Raises PaperGone and as printing does."""
     row = Meeting.objects.select_related("body", "term").get(pk=meeting)
@@ -83,8 +100,12 @@ def work(
         progress.step(done, total)
         jobs.go_on(job)
 
-    papers = [candidate for candidate in row.papers.filter(is_removed=False) if paper in (None, candidate.pk)]
-    for stored in present_uploads(papers):
+    unexamined = _unexamined(row, paper)
+    if unexamined and not examines:  # it was added after the order
+        job.arguments["examines"] = True
+        jobs.requeue(job, message="添付ファイルの検査が終わってから、自動で作成します。")
+        return
+    for stored in unexamined:
         inspect_file(stored, seconds=WORKER_SECONDS)
         jobs.go_on(job)
     if paper is None:

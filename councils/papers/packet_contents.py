@@ -51,7 +51,7 @@ def _behind_agenda(meeting: Meeting) -> list[object]:
     papers = papers_of(meeting)
     uploads = present_uploads(with_uploads(papers))
     # Only files with findings add to the digest, so the packets of clean files stay up to date.
-    clearances = sorted((file.stored.digest, file.inspection.clearance) for file in flagged(uploads))
+    clearances = sorted((file.stored.digest, file.inspection.handling) for file in flagged(uploads))
     return [*map(_paper, papers), _attached_by_departments(papers), *_records(meeting), *clearances]
 
 

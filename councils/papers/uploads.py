@@ -1,19 +1,23 @@
 """The uploaded PDFs of a meeting's papers: those that it has now, and those that each distribution had."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from datetime import datetime
 
 from django.db.models import Max, Q, QuerySet
 from django.urls import reverse
 
 from councils.models import Distribution, MeetingAttachment, MeetingPaper
-from files.gate.exposures import SentUpload
+from files.gate.queries import FlaggedFile, flagged
+from files.gate.sent_uploads import SentUpload
 from files.kinds import FileType
 from files.models import StoredFile
+from files.services import may_read
 from history.models import TrackedModel
+from organization.models import User
 from records.models import Attachment, PaperAttachment
 
 _PRINTED = Q(is_removed=False, is_omitted=False, in_text=False)
+_DISTRIBUTIONS = Distribution.objects.select_related("meeting__body", "meeting__term", "file", "paper").order_by("pk")
 
 
 def with_uploads(papers: Sequence[MeetingPaper]) -> list[MeetingPaper]:
@@ -35,9 +39,42 @@ def present_uploads(papers: Sequence[MeetingPaper]) -> QuerySet[StoredFile]:
     )
 
 
+def flagged_by_paper(papers: Sequence[MeetingPaper], user: User) -> dict[int, list[FlaggedFile]]:
+    """Return the uploads with findings that the user may read, by their paper's key. Prefetch the attachments."""
+    uploads = list(present_uploads(with_uploads(papers)))
+    inspections = {(file.stored.digest, file.stored.purpose): file.inspection for file in flagged(uploads)}
+    files = {
+        stored.pk: FlaggedFile(stored, inspections[stored.digest, stored.purpose])
+        for stored in uploads
+        if (stored.digest, stored.purpose) in inspections and may_read(user, stored)
+    }
+    if not files:
+        return {}
+    lines = PaperAttachment.objects.filter(_PRINTED, attachment__file__in=files)
+    of_proposals = list(lines.values_list("paper", "attachment__file"))
+    by_paper = {}
+    for paper in papers:
+        keys = [paper.file_id]
+        keys += [attachment.stored.pk for attachment in paper.attachments.all() if not attachment.is_removed]
+        keys += [file_key for paper_key, file_key in of_proposals if paper_key == paper.paper_id]
+        by_paper[paper.pk] = [files[key] for key in keys if key in files]
+    return by_paper
+
+
 def distributed_uploads() -> Iterator[SentUpload]:
+    return _uploads_in(_DISTRIBUTIONS.all())
+
+
+def bound_uploads(stored: StoredFile) -> list[SentUpload] | None:
+    """Return the uploads in a distributed PDF, and None for any other file."""
+    distributions = list(_DISTRIBUTIONS.filter(file=stored))
+    if not distributions:
+        return None
+    return list(_uploads_in(distributions))
+
+
+def _uploads_in(rows: Iterable[Distribution]) -> Iterator[SentUpload]:
     """Read them from the audit trail, because a paper may have been replaced or removed since."""
-    rows = Distribution.objects.select_related("meeting__body", "meeting__term", "file", "paper").order_by("pk")
     for distribution in rows:
         at = distribution.file.stored_at
         label = distribution.paper.label if distribution.paper else "資料一式"

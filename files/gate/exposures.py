@@ -1,50 +1,29 @@
 """Looks once at the uploads that went out before there was a gate, because each may be a leak.
 
 It examines the uploads themselves: the packets that were made from them have lost their black boxes.
+The same chore has the outdated verdicts of an earlier release renewed (`verdicts.py`).
 """
 
 from collections.abc import Callable, Iterable, Iterator
 from contextlib import suppress
-from dataclasses import asdict, dataclass
+from dataclasses import asdict
 from datetime import datetime
 
 from django.db import transaction
-from django.utils import timezone
+from django.db.models import QuerySet
 from django_tasks import task
 
-from common.wareki import format_date
+from common.shutdown import stoppable
 from files.errors import ContentChanged, Discarded
-from files.gate.findings import Concealment
+from files.gate.sent_uploads import Exposure, SentUpload
 from files.gate.services import BACKGROUND_PRIORITY, WORKER_SECONDS, inspect_file
+from files.gate.verdicts import outdated_files
 from files.models import ExposureReview, StoredFile
 from history.errors import DomainError
 from history.writing import SYSTEM, Actor
 from organization import rules
 
 _GONE = "元のファイルが廃棄されたか失われているため、検査できません。"
-
-
-@dataclass(frozen=True)
-class SentUpload:
-    """An upload went out at `at`, in what `title` and `url` name: byte for byte if `is_whole`, else as pages."""
-
-    stored: StoredFile
-    title: str
-    url: str
-    at: datetime
-    is_whole: bool
-
-
-@dataclass(frozen=True)
-class Exposure:
-    """One line of the review is stored in this form."""
-
-    title: str
-    url: str
-    day: str
-    file: int
-    name: str
-    findings: list[str]
 
 
 _SOURCES: list[Callable[[], Iterable[SentUpload]]] = []
@@ -59,9 +38,15 @@ def _sent_uploads() -> list[SentUpload]:
     return [sent for source in _SOURCES for sent in source()]
 
 
+def _is_listed() -> bool:
+    return ExposureReview.objects.filter(pk=ExposureReview.BEFORE_THE_GATE).exists()
+
+
 def queue_review(now: datetime) -> None:
     """Queue each file by itself, so that other work need not wait for all of them."""
-    if ExposureReview.objects.exists():
+    for stored in outdated_files():
+        inspect_sent.enqueue(stored.pk)
+    if _is_listed():
         return
     keys = sorted({sent.stored.pk for sent in _sent_uploads()})
     for key in keys:
@@ -73,25 +58,28 @@ def queue_review(now: datetime) -> None:
 @task(priority=BACKGROUND_PRIORITY - 1)
 def inspect_sent(file_pk: int) -> None:
     """Inspect one file for the review, which also names a file that is gone."""
-    with suppress(Discarded, ContentChanged):
+    with suppress(Discarded, ContentChanged), stoppable():
         inspect_file(StoredFile.objects.get(pk=file_pk), seconds=WORKER_SECONDS)
 
 
 @task(priority=BACKGROUND_PRIORITY - 2)
 def list_exposures() -> None:
     """Write the review, which is the office's task if it lists anything."""
-    if ExposureReview.objects.exists():
+    if _is_listed():
         return
-    exposures = [asdict(exposure) for exposure in _exposures()]
-    ExposureReview(pk=1, exposures=exposures, is_open=bool(exposures)).store_as(SYSTEM, action="inspect_file")
+    with stoppable():
+        found = list(_exposures())
+    listed = {line["file"] for review in ExposureReview.objects.all() for line in review.exposures}
+    exposures = [asdict(exposure) for exposure in found if exposure.file not in listed]
+    review = ExposureReview(pk=ExposureReview.BEFORE_THE_GATE, exposures=exposures, is_open=bool(exposures))
+    review.store_as(SYSTEM, action="inspect_file")
 
 
 def _exposures() -> Iterator[Exposure]:
     for sent in _sent_uploads():
         findings = _findings_that_left(sent)
         if findings:
-            day = format_date(timezone.localdate(sent.at))
-            yield Exposure(sent.title, sent.url, day, sent.stored.pk, sent.stored.name, findings)
+            yield sent.exposure(findings)
 
 
 def _findings_that_left(sent: SentUpload) -> list[str]:
@@ -99,17 +87,19 @@ def _findings_that_left(sent: SentUpload) -> list[str]:
         inspection = inspect_file(sent.stored, seconds=WORKER_SECONDS)
     except (Discarded, ContentChanged):
         return [_GONE]
-    if inspection.history.exclude(clearance="").filter(history_date__lte=sent.at).exists():
-        return []
-    left = [finding for finding in inspection.concealed if sent.is_whole or finding.kind != Concealment.BESIDE_PAGES]
-    return [str(finding) for finding in left]
+    return sent.findings_that_left(inspection)
+
+
+def reviews() -> QuerySet[ExposureReview]:
+    """Return the reviews that list anything. The first is the one at hand."""
+    return ExposureReview.objects.exclude(exposures=[]).order_by("-is_open", "-pk")
 
 
 @transaction.atomic
 def conclude_review(*, conclusion: str, actor: Actor) -> ExposureReview:
     """Record what the office made of the list, which ends its task."""
     rules.require_action(actor, "review_exposures")
-    review = ExposureReview.objects.select_for_update().first()
-    if review is None or not review.exposures:
+    review = reviews().select_for_update().first()
+    if review is None:
         raise DomainError("確認が必要なファイルはありません。")
     return review.store_as(actor, action="review_exposures", conclusion=conclusion, is_open=False)

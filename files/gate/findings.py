@@ -1,5 +1,6 @@
 """What an upload holds and does not show. A finding names the place, never the concealed words."""
 
+from collections.abc import Iterable
 from dataclasses import dataclass
 from enum import StrEnum
 
@@ -44,6 +45,12 @@ def on_page(kind: Concealment, what: str, number: int) -> Concealed:
     return Concealed(kind, what, f"{number}ページ", number)
 
 
+def picture_pages(findings: Iterable[Concealed]) -> list[int]:
+    """Return the numbers of the pages that are pictures in the copy of a PDF that could be examined."""
+    kinds = (Concealment.COVERED, Concealment.IN_PAGE)
+    return sorted({finding.page for finding in findings if finding.page and finding.kind in kinds})
+
+
 UNEXAMINED = Concealed(Concealment.UNEXAMINED, "構成が複雑であるか一部を読み取れないため、検査できません")
 # A person can check a workbook in Excel itself, so this one may pass.
-UNREAD_WORKBOOK = Concealed(Concealment.IN_PAGE, UNEXAMINED.what)
+UNREAD_WORKBOOK = Concealed(Concealment.UNJUDGED, "構成が複雑であるか一部を読み取れないため、判定できません")

@@ -20,8 +20,8 @@ class ClearanceForm(WardForm):
     def offer(self, inspection: FileInspection) -> None:
         """Set the choices that the findings allow."""
         choices = [(choice.value, choice.label) for choice in inspection.possible_clearances]
-        if inspection.clearance:
-            choices.append((_HOLD, "登録を取り消し、配布・公表を保留"))
+        if inspection.handling:
+            choices.append((_HOLD, "配布・公表を保留"))
         if Clearance.AS_IS in inspection.possible_clearances:
             self.optional_notes = {"reason": "そのまま使用するときは必須"}
         field = self.fields["clearance"]

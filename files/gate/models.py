@@ -1,4 +1,4 @@
-"""What the gate has found in an upload and what a person decided, and the one review of what went out before it."""
+"""What the gate has found in an upload and what a person decided, and the reviews of what went out unchecked."""
 
 from django.db import models
 
@@ -6,12 +6,21 @@ from common.validators import reason_text
 from files.gate.findings import Concealed, Concealment
 from history.models import TrackedModel
 
+EDITION = 2  # of the examination. The first passed whatever it did not recognise in a workbook.
+
 
 class Clearance(models.TextChoices):
     """A file with findings goes out in one of these ways."""
 
     COPY = "copy", "表示されている内容だけの写しを使用"
     AS_IS = "as_is", "支障がないため、そのまま使用"
+
+
+class Interim(models.TextChoices):
+    """What happens to a file with findings until a person decides. Without one it is held back."""
+
+    COPY = "copy", "写しを自動で使用"
+    ONLINE = "online", "掲載を継続"
 
 
 class FileInspection(TrackedModel):
@@ -31,6 +40,8 @@ class FileInspection(TrackedModel):
     copy_refusal = models.TextField("写しを作成できない理由", blank=True)
     clearance = models.CharField("取扱い", max_length=8, choices=Clearance, blank=True)
     grounds = models.TextField("支障がない理由", blank=True, validators=[reason_text])
+    interim = models.CharField("登録までの取扱い", max_length=8, choices=Interim, blank=True)
+    edition = models.PositiveSmallIntegerField("検査の版", default=1)
 
     class Meta:
         verbose_name = "ファイルの検査"
@@ -46,9 +57,32 @@ class FileInspection(TrackedModel):
         return [Concealed(**finding) for finding in self.findings]
 
     @property
+    def handling(self) -> str:
+        """Return the Clearance, else the Interim, else nothing."""
+        return self.clearance or self.interim
+
+    @property
+    def uses_copy(self) -> bool:
+        return self.handling == Clearance.COPY
+
+    @property
+    def stays_online(self) -> bool:
+        return self.handling == Interim.ONLINE
+
+    @property
+    def is_passed(self) -> bool:
+        """Say whether the upload itself may go out."""
+        return not self.has_findings or self.clearance == Clearance.AS_IS
+
+    @property
     def is_held(self) -> bool:
-        """A held file is neither distributed nor published."""
-        return self.has_findings and not self.clearance
+        """A held file is neither distributed nor published anew."""
+        return not (self.is_passed or self.uses_copy)
+
+    @property
+    def is_unjudged(self) -> bool:
+        """Say whether nothing is known to be concealed, though not all of the file is understood."""
+        return {finding.kind for finding in self.concealed} == {Concealment.UNJUDGED}
 
     @property
     def possible_clearances(self) -> list[Clearance]:
@@ -63,7 +97,10 @@ class FileInspection(TrackedModel):
 
 
 class ExposureReview(TrackedModel):
-    """The single row lists the packets and published files that went out with concealed content (`exposures.py`)."""
+    """Lists the packets and published files that went out with concealed content (`exposures.py`)."""
+
+    BEFORE_THE_GATE = 1  # the keys of the only two rows
+    WORKBOOKS = 2
 
     exposures = models.JSONField("配布・公表済みのファイル", default=list, blank=True)
     is_open = models.BooleanField("未確認")
@@ -72,7 +109,7 @@ class ExposureReview(TrackedModel):
     class Meta:
         verbose_name = "配布・公表済みファイルの点検"
         verbose_name_plural = "配布・公表済みファイルの点検"
-        constraints = [models.CheckConstraint(name="exposurereview_is_single", condition=models.Q(id=1))]
+        constraints = [models.CheckConstraint(name="exposurereview_is_known", condition=models.Q(id__in=[1, 2]))]
 
     def __str__(self) -> str:
         return str(self._meta.verbose_name)

@@ -3,10 +3,12 @@
 from collections.abc import Iterable
 from dataclasses import dataclass
 
-from django.db.models import Exists, OuterRef, QuerySet, Subquery
+from django.db.models import Exists, OuterRef, QuerySet, Subquery, Value
+from django.db.models.functions import Coalesce, NullIf
 from django.urls import reverse
 
 from files import purposes
+from files.gate.findings import Concealment, picture_pages
 from files.kinds import FileType
 from files.models import FileInspection, StoredFile
 
@@ -32,7 +34,55 @@ class FlaggedFile:
         """Name the file and its first finding."""
         first, *others = self.inspection.concealed
         more = f"（ほか{len(others):,}件）" if others else ""
+        if self.inspection.is_unjudged:
+            return f"「{self.stored.name}」は、内容の確認が必要です。{first}{more}。"
         return f"「{self.stored.name}」に、非表示の内容の指摘があります。{first}{more}。"
+
+    @property
+    def is_workbook(self) -> bool:
+        return self.stored.type == FileType.XLSX
+
+    @property
+    def advice(self) -> str:
+        """Name the ways out for a held file."""
+        replacement = "指摘の内容を削除したファイル"
+        if self.is_workbook:
+            replacement = "ExcelでPDFとして保存したファイル"
+        if self.inspection.possible_clearances:
+            return f"{replacement}に差し替えるか、「検査の結果」で取扱いを登録する必要があります。"
+        return f"{replacement}に差し替えてください。"
+
+    @property
+    def state(self) -> str:
+        """Say how the file goes out now, as the end of a sentence about it."""
+        if self.inspection.uses_copy:
+            return f"{self.copy_words}を配布・公表に使用します。"
+        if self.inspection.is_passed:
+            return "支障がないため、そのまま使用します。"
+        if self.inspection.stays_online:
+            return "再検査の結果、確認が必要です。掲載中のものは、取扱いの登録まで掲載を続けます。"
+        if self.inspection.is_unjudged:
+            return "非表示の内容の有無を判定できません。配布・公表を保留しています。"
+        return f"非表示の内容の指摘が{len(self.inspection.findings):,}件あるため、配布・公表を保留しています。"
+
+    @property
+    def copy_words(self) -> str:
+        """Name the copy by the pages that are pictures in it."""
+        concealed = self.inspection.concealed
+        if any(finding.kind == Concealment.UNEXAMINED for finding in concealed):
+            return "全ページを画像にした写し"
+        numbers = picture_pages(concealed)
+        if not numbers:
+            return "非表示の内容を除いた写し（画像にしたページなし）"
+        return f"{_ranges(numbers)}ページ目を画像にした写し"
+
+
+def _ranges(numbers: list[int]) -> str:
+    """Write [1, 3, 4, 5] as 「1、3～5」."""
+    firsts = [number for number in numbers if number - 1 not in numbers]
+    lasts = [number for number in numbers if number + 1 not in numbers]
+    runs = zip(firsts, lasts, strict=True)
+    return "、".join(str(first) if first == last else f"{first}～{last}" for first, last in runs)
 
 
 def needs_inspection(stored: StoredFile) -> bool:
@@ -54,9 +104,10 @@ def flagged(files: Iterable[StoredFile | None]) -> list[FlaggedFile]:
 
 
 def clearance_of(path: str = "") -> Subquery:
-    """Give a file's Clearance, HELD, or None if it has no findings. `path` leads to the file, as "file__" does."""
+    """Give a file's `handling`, HELD, or None if it has no findings. `path` leads to the file, as "file__" does."""
     rows = FileInspection.objects.filter(digest=OuterRef(f"{path}digest"), purpose=OuterRef(f"{path}purpose"))
-    return Subquery(rows.filter(has_findings=True).values("clearance"))
+    handling = Coalesce(NullIf("clearance", Value("")), "interim")
+    return Subquery(rows.filter(has_findings=True).annotate(handled=handling).values("handled"))
 
 
 def held(files: QuerySet[StoredFile]) -> list[FlaggedFile]:

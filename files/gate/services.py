@@ -1,27 +1,27 @@
 """Inspects an upload once, records how it is to go out, and gives the content that may go out."""
 
 from collections.abc import Collection
-from dataclasses import asdict
 
 from django.core.exceptions import ValidationError
 from django.db import IntegrityError, transaction
 from django_tasks import TaskResultStatus, task
 from django_tasks_db.models import DBTaskResult
 
+from common.shutdown import stoppable
 from files import purposes
 from files import services as files
 from files.gate.findings import UNEXAMINED, Result
 from files.gate.models import Clearance
-from files.gate.queries import FlaggedFile, known_inspection, needs_inspection
+from files.gate.queries import FlaggedFile, needs_inspection
+from files.gate.verdicts import COPY_PURPOSE, current_inspection, record
 from files.kinds import FileType
 from files.models import FileInspection, StoredFile
 from files.redaction.apart import Ended
 from history.errors import DomainError
-from history.writing import SYSTEM, Actor
+from history.writing import Actor
 from organization import rules
 from organization.models import User
 
-COPY_PURPOSE = "outgoing-copy"
 REQUEST_SECONDS = 20
 WORKER_SECONDS = 45 * 60  # the queue takes an entry for lost after an hour
 BACKGROUND_PRIORITY = -10  # mails and prints go first
@@ -35,10 +35,10 @@ class StillInspecting(DomainError):
 
 
 class FileHeld(DomainError):
-    """The file has findings on which nobody has decided."""
+    """The file has findings and no safe copy, or a person holds it back."""
 
     def __init__(self, flagged: FlaggedFile) -> None:
-        super().__init__(f"{flagged.summary}ファイルを差し替えるか、「検査の結果」で取扱いを登録してください。")
+        super().__init__(f"{flagged.summary}{flagged.advice}")
 
 
 def register_copies() -> None:
@@ -62,8 +62,8 @@ def inspect_file(stored: StoredFile, *, seconds: int = REQUEST_SECONDS) -> FileI
 
     Raises StillInspecting where `seconds` do not suffice, unless they are WORKER_SECONDS.
     """
-    inspection = known_inspection(stored)
-    if inspection and not (inspection.copy and inspection.copy.discarded_at):
+    inspection = current_inspection(stored)
+    if inspection:
         return inspection
     if seconds < WORKER_SECONDS and _is_queued(stored):
         raise StillInspecting(stored.name)
@@ -75,7 +75,7 @@ def inspect_file(stored: StoredFile, *, seconds: int = REQUEST_SECONDS) -> FileI
             raise StillInspecting(stored.name) from None
         result = Result([UNEXAMINED])
     try:
-        return _record(inspection or FileInspection(digest=stored.digest, purpose=stored.purpose), stored, result)
+        return record(stored, result)
     except IntegrityError:  # another process was quicker
         return FileInspection.objects.get(digest=stored.digest, purpose=stored.purpose)
 
@@ -85,7 +85,8 @@ def inspect_later(file_pk: int) -> None:
     """Inspect a file in the worker."""
     stored = StoredFile.objects.get(pk=file_pk)
     if needs_inspection(stored):
-        inspect_file(stored, seconds=WORKER_SECONDS)
+        with stoppable():
+            inspect_file(stored, seconds=WORKER_SECONDS)
 
 
 def _is_queued(stored: StoredFile) -> bool:
@@ -103,29 +104,13 @@ def _examine(stored: StoredFile, seconds: int) -> Result:
 
 
 @transaction.atomic
-def _record(inspection: FileInspection, stored: StoredFile, result: Result) -> FileInspection:
-    inspection.name = stored.name
-    inspection.has_findings = bool(result.findings)
-    inspection.findings = [asdict(finding) for finding in result.findings]
-    inspection.copy_refusal = result.copy_refusal
-    inspection.clearance = ""
-    inspection.grounds = ""
-    inspection.copy = None
-    if result.copy:
-        name = files.plain_name(f"写し_{stored.name}")
-        inspection.copy = files.put(
-            name, result.copy, kind=FileType.PDF, is_active=False, actor=SYSTEM, purpose=COPY_PURPOSE
-        )
-    return inspection.save_as(SYSTEM, action="inspect_file")
-
-
-@transaction.atomic
 def clear_file(inspection: FileInspection, *, clearance: str, actor: Actor, reason: str = "") -> FileInspection:
     """Record how a file with findings goes out; an empty `clearance` holds it back again. Raises ValidationError."""
     rules.require_action(actor, "clear_file")
     inspection = FileInspection.objects.select_for_update().get(pk=inspection.pk)
     if clearance and clearance not in inspection.possible_clearances:
         raise ValidationError({"clearance": "このファイルには選択できない取扱いです。選択し直してください。"})
+    inspection.interim = ""
     if clearance != Clearance.AS_IS:
         return inspection.store_as(actor, action="clear_file", reason=reason, clearance=clearance, grounds="")
     if not reason.strip():
@@ -153,7 +138,7 @@ def outgoing_content(stored: StoredFile, known_clean: Collection[int] = ()) -> b
 def outgoing_file(stored: StoredFile) -> StoredFile:
     """Return the file that holds `outgoing_content`, and raise as that does."""
     inspection = inspect_file(stored)
-    if not inspection.has_findings or inspection.clearance == Clearance.AS_IS:
+    if inspection.is_passed:
         return stored
     if inspection.copy is None:
         raise FileHeld(FlaggedFile(stored, inspection))

@@ -9,6 +9,7 @@ from files.purposes import Reach
 from organization import rules
 from organization.models import User
 from records.models import Attachment
+from records.papers.figures import for_print
 
 PURPOSE = "paper-attachment"
 LIMIT = 50 * MEGABYTE
@@ -20,7 +21,17 @@ def register_attachments() -> None:
     Many come from partners; no browser of the ward opens one by itself.
     """
     purposes.register(
-        purposes.Purpose(PURPOSE, "資料の添付", SCANS, LIMIT, _may_read, shown=False, reach=Reach.OUTGOING)
+        purposes.Purpose(
+            PURPOSE,
+            "資料の添付",
+            SCANS,
+            LIMIT,
+            _may_read,
+            shown=False,
+            reach=Reach.OUTGOING,
+            approves=_approves,
+            redraws=for_print,
+        )
     )
 
 
@@ -30,3 +41,9 @@ def _may_read(user: User, stored: StoredFile) -> bool:
     if rules.may(user, "review_exposures"):  # a file that went out may have been replaced since
         holders |= Q(pk__in=Attachment.history.filter(file=stored).values("id"))
     return rules.permitted(Attachment.objects.filter(holders), user, "view_attachment").exists()
+
+
+def _approves(user: User, stored: StoredFile) -> bool:
+    """The head of a proposal's 課 answers for its attachments, also before and after the approval."""
+    departments = user.departments_of(rules.charges(user, "approve_proposal"))
+    return Attachment.objects.filter(file=stored, proposal__department__in=departments).exists()

@@ -26,9 +26,7 @@ from councils.meetings.views.steps import find_meeting
 from councils.meetings.waiting import WaitingMatter, waiting_matters
 from councils.models import Answer, BodyKind, LetterKind, Meeting, MeetingStatus
 from councils.papers.readiness import UNDER_WAY, remarks
-from councils.papers.uploads import present_uploads, with_uploads
-from files.gate.queries import flagged
-from files.services import may_read
+from councils.papers.uploads import flagged_by_paper
 from organization import rules
 from organization.http import SignedInRequest
 from web.steps import current
@@ -78,13 +76,12 @@ def preparation_page(
         steps.append(opening)
     # Each of these has a primary button of its own.
     is_interrupted = bool(roster or stale or changes or waiting["chosen"] or not page.lines)
-    uploads = present_uploads(with_uploads(papers))
     context = {
         **page.context(),
         **waiting,
         **_attendance(meeting),
         **_orders(page.parts, chosen),
-        "parts": agenda_rows(page.parts, papers, letters),
+        "parts": agenda_rows(page.parts, papers, letters, flagged_by_paper(papers, request.user)),
         "offers_first": not (page.lines or roster or waiting["chosen"]),
         "stale": stale,
         "changes": changes,
@@ -100,7 +97,6 @@ def preparation_page(
         "ground_field": PointForm.base_fields["ground"],
         "next_number": _next_number(page),
         "remarks": remarks(meeting, page.parts) if meeting.status in UNDER_WAY else [],
-        "flagged_files": [file for file in flagged(uploads) if may_read(request.user, file.stored)],
         "distributions": meeting.distributions.select_related("file", "paper"),
         "follow_ups": page.follow_ups(),
         **(roster or {}),

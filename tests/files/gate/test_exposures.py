@@ -10,7 +10,6 @@ from councils.papers.packet_contents import contents_digest
 from councils.papers.services import add_paper, attach, remove_paper
 from files.gate import exposures
 from files.gate import services as gate
-from files.gate.models import Clearance
 from files.models import ExposureReview, StoredFile
 from files.services import discard
 from history.writing import SYSTEM
@@ -74,7 +73,7 @@ def test_what_stayed_behind_or_passed_the_gate_is_no_task(meeting, office):
     assert run_review() == 0
     commented = uploaded_paper(meeting, page_with("", annotation("Text", Contents="Himitsu")))
     cleared = uploaded_paper(meeting, outside("hidden-layer.pdf"))
-    gate.clear_file(gate.inspect_file(cleared.file), clearance=Clearance.COPY, actor=office)
+    gate.inspect_file(cleared.file)
     distributed_without_gate(meeting)
     uploaded_paper(meeting, BLACKED_OUT)
     distributed_without_gate(meeting, commented)

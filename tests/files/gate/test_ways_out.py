@@ -11,7 +11,7 @@ from django.test import Client
 from django.urls import reverse
 from django.utils import timezone
 from django_tasks_db.models import DBTaskResult
-from PIL import Image
+from lxml import html
 
 from assessments.keeping import SHEET
 from assessments.services.public_entries import show_assessment
@@ -26,14 +26,14 @@ from files.errors import LockedFile
 from files.forms import Upload
 from files.gate import services as gate
 from files.gate.models import Clearance
+from files.gate.queries import FlaggedFile
 from files.models import FileInspection, StoredFile
 from files.services import content_of, discard, may_read, store
 from history.writing import SYSTEM
-from notices import jobs
+from notices import jobs, queue
 from organization.models import Role
 from public.site import services as site
 from records.papers.attaching import PURPOSE
-from records.papers.figures import for_print
 from tests.assessments.factories import TODAY, published, started, submitted, work
 from tests.councils import letters as council_letters
 from tests.councils.sittings import sitting, told
@@ -93,9 +93,6 @@ def with_a_proposal(meeting, office):
 
 def on_the_public_pages(meeting, office):
     row, sheet = assessment_with("評価書.pdf", BLACKED_OUT)
-    with pytest.raises(gate.FileHeld, match="1ページ"):
-        show_assessment(row, is_shown=True, actor=office)
-    gate.clear_file(gate.inspect_file(sheet.file), clearance=Clearance.COPY, actor=office)
     show_assessment(row, is_shown=True, actor=office)
     yield download(sheet).getvalue()
     with ZipFile(BytesIO(site.build().content)) as archive:
@@ -105,16 +102,13 @@ def on_the_public_pages(meeting, office):
 
 def as_an_opinion(meeting, office):
     draft = council_letters.opinion_draft(meeting, upload=Upload("答申.pdf", BLACKED_OUT))
-    with pytest.raises(gate.FileHeld, match="1ページ"):
-        council_letters.issued(draft)
-    inspection = gate.clear_file(gate.inspect_file(draft.upload), clearance=Clearance.COPY, actor=office)
     key = council_letters.published(draft).publication.key
     url = reverse("public_opinion_pdf", args=[key])
     yield Client().get(url).getvalue()
     with ZipFile(BytesIO(site.build().content)) as archive:
         (name,) = [name for name in archive.namelist() if name.endswith(f"/{key}.pdf")]
         yield archive.read(name)
-    gate.clear_file(inspection, clearance="", actor=office)
+    gate.clear_file(gate.inspect_file(draft.upload), clearance="", actor=office)
     assert (Client().get(url).status_code, len(tasks(office, "opinions_to_publish"))) == (404, 1)
 
 
@@ -137,26 +131,21 @@ def test_a_black_box_leaves_without_the_text_under_it(purpose, meeting, office, 
 
 
 @pytest.mark.parametrize(
-    ("name", "finding", "gone"),
+    ("name", "said", "gone"),
     [
-        ("black-box-annotation.pdf", "塗りつぶしの下に文字", "例示川"),
-        ("filled-and-stamped.pdf", "塗りつぶしの下に文字", "12件"),
-        ("hidden-layer.pdf", "非表示のレイヤー", "メモ"),
+        ("black-box-annotation.pdf", "1ページ目を画像に", "例示川"),
+        ("filled-and-stamped.pdf", "1ページ目を画像に", "12件"),
+        ("hidden-layer.pdf", "画像にしたページなし", "メモ"),
     ],
 )
-def test_a_paper_with_a_finding_is_distributed_once_somebody_chooses_its_copy(name, finding, gone, meeting, office):
+def test_a_paper_with_a_finding_is_distributed_as_its_copy_without_a_step(name, said, gone, meeting, office):
     client = Visitor(office).client
     values = {"item": told(meeting).pk, "token": "0" * 32, "file": SimpleUploadedFile(name, outside(name))}
     added = client.post(reverse("add_meeting_paper", args=[meeting.pk]), values)
-    assert finding in client.get(added["Location"]).text
-    paper = meeting.papers.get().store_as(SYSTEM, action="edit_meeting_paper", is_ready=True)
+    page = html.fromstring(client.get(added["Location"]).text)
+    assert said in page.xpath("string(//td[.//a[contains(., '検査の結果')]])")
+    meeting.papers.get().store_as(SYSTEM, action="edit_meeting_paper", is_ready=True)
     distribute = reverse("distribute_papers", args=[meeting.pk])
-    refused = client.post(distribute)
-    assert (refused.status_code, finding in refused.text) == (422, True)
-
-    clear = reverse("clear_file", args=[paper.file_id])
-    assert client.post(clear).status_code == 422
-    assert client.post(clear, {"clearance": "copy"}).status_code == 303
     assert client.post(distribute).status_code == 303
     jobs.run(distributing.latest_job(meeting).pk)
 
@@ -164,6 +153,25 @@ def test_a_paper_with_a_finding_is_distributed_once_somebody_chooses_its_copy(na
     between_stamps = (0, 46, 595, 810)
     assert look_alike(pictures(outside(name))[0].crop(between_stamps), pictures(packet)[1].crop(between_stamps))
     assert gone not in text_of(packet)
+    reader = Visitor(person(Role.CLERK, DepartmentFactory())).client
+    assert reader.get(reverse("download_file", args=[Distribution.objects.get().file_id])).getvalue() == packet
+    assert FileInspection.objects.count() == 1
+
+
+def test_a_person_can_hold_a_copy_back_and_release_it(meeting, office):
+    paper = uploaded_paper(meeting, BLACKED_OUT)
+    client = Visitor(office).client
+    clear = reverse("clear_file", args=[paper.file_id])
+    assert client.post(clear).status_code == 422
+    for choice, status in [("hold", 422), ("copy", 303)]:
+        assert client.post(clear, {"clearance": choice}).status_code == 303
+        assert client.post(reverse("distribute_papers", args=[meeting.pk])).status_code == status
+
+
+def test_the_pages_that_became_pictures_are_named_as_ranges():
+    findings = [{"kind": "covered", "what": "", "page": page} for page in (1, 3, 3, 4, 5)]
+    inspection = FileInspection(findings=[*findings, {"kind": "undrawn", "what": "", "page": 2}])
+    assert FlaggedFile(StoredFile(), inspection).copy_words == "1、3～5ページ目を画像にした写し"
 
 
 def test_a_clean_pdf_that_may_not_be_edited_needs_no_further_step(meeting, office):
@@ -175,10 +183,23 @@ def test_a_clean_pdf_that_may_not_be_edited_needs_no_further_step(meeting, offic
         uploaded_paper(meeting, pdf(encryption=pikepdf.Encryption(owner="owner", allow=unprintable)))
 
 
-def test_the_job_examines_what_nobody_has_examined_yet(meeting, office):
-    uploaded_paper(meeting, BLACKED_OUT)
-    jobs.run(distributing.start(meeting, note="", owner=office).pk)
-    assert "1ページ" in distributing.latest_job(meeting).message
+def test_a_distribution_examines_nothing_on_the_queue_of_prints(meeting, office):
+    def queues_of(job):
+        entries = DBTaskResult.objects.filter(task_path__endswith="run_job", args_kwargs__args__0=job.pk)
+        return list(entries.order_by("enqueued_at").values_list("queue_name", flat=True))
+
+    gate.inspect_file(uploaded_paper(meeting, pdf()).file)
+    before = distributing.start(meeting, note="", owner=office)
+    uploaded_paper(meeting, page_with(SECRET, annotation("Redact")))
+    after = distributing.start(meeting, note="", owner=office)
+    jobs.run(before.pk)
+    assert (queues_of(before), queues_of(after)) == (["interactive", "default"], ["default"])
+    assert FileInspection.objects.count() == 1
+
+    for job in (before, after):
+        jobs.run(job.pk)
+        job.refresh_from_db()
+        assert "墨塗りの指定が確定していない" in job.message
     assert not Distribution.objects.exists()
 
 
@@ -213,14 +234,17 @@ def test_a_hidden_sheet_is_named_before_publication_and_passes_on_record(office)
     assert (download(sheet).status_code, len(tasks(office, "public_assessments"))) == (404, 1)
 
 
-def test_a_file_that_takes_too_long_is_left_to_the_worker():
+def test_a_file_that_takes_too_long_is_left_to_the_worker_and_resumed_after_its_death():
     stored = store("記録.pdf", BLACKED_OUT, actor=SYSTEM, purpose=PAPERS)
     for seconds in (0, gate.REQUEST_SECONDS):
         with pytest.raises(gate.StillInspecting):
             gate.inspect_file(stored, seconds=seconds)
     queued = DBTaskResult.objects.get(task_path=gate.inspect_later.module_path)
+    queued.claim("killed")
+    queue.recover_chores()
+    assert queued in DBTaskResult.objects.ready()
     queued.task.call(*queued.args_kwargs["args"])
-    assert FileInspection.objects.get().is_held
+    assert FileInspection.objects.get().uses_copy
 
 
 def test_a_copy_has_the_readers_and_the_life_of_its_uploads(office):
@@ -234,10 +258,3 @@ def test_a_copy_has_the_readers_and_the_life_of_its_uploads(office):
         copy.refresh_from_db()
     assert copy.discarded_at
     assert gate.outgoing_content(store("b.pdf", content, actor=SYSTEM, purpose=SHEET)).startswith(b"%PDF")
-
-
-def test_a_picture_loses_what_its_transparent_pixels_hold():
-    output = BytesIO()
-    Image.new("RGBA", (4, 4), (10, 20, 30, 0)).save(output, "PNG")
-    redrawn = for_print(store("図.png", output.getvalue(), actor=SYSTEM, purpose=PURPOSE))
-    assert Image.open(BytesIO(redrawn)).getcolors() == [(16, (255, 255, 255))]

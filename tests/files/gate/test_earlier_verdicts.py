@@ -1,0 +1,97 @@
+"""What becomes of the verdicts and decisions that the first edition of the examination has stored."""
+
+import pytest
+from django.urls import reverse
+
+from assessments.services.public_entries import show_assessment
+from files.gate import services as gate
+from files.models import ExposureReview, FileInspection
+from files.services import store
+from history.writing import SYSTEM
+from organization.models import Role
+from tests.files.gate.test_exposures import run_review
+from tests.files.gate.test_ways_out import BLACKED_OUT, assessment_with, download
+from tests.files.gate.uploads import outside
+from tests.home.dashboards import tasks
+from tests.organization.factories import person
+from tests.visiting import Visitor
+from tests.wards import shared
+
+pytestmark = [pytest.mark.django_db, pytest.mark.both_engines]
+_office, office = shared(lambda: person(Role.OFFICE))
+FOUND = {"has_findings": True, "findings": [{"kind": "in_page", "what": "以前の指摘"}]}
+
+
+def earlier_verdict(stored, **values):
+    row = FileInspection(digest=stored.digest, purpose=stored.purpose, name=stored.name, has_findings=False)
+    return row.store_as(SYSTEM, action="inspect_file", **values)
+
+
+def put_up(name):
+    row, sheet = assessment_with(name, outside(name))
+    row.store_as(SYSTEM, action="show_assessment", shown={"name": "事務", "sheets": [sheet.pk]})
+    return sheet
+
+
+@pytest.mark.parametrize("was_reviewed", [True, False])
+def test_published_workbooks_are_examined_again_and_make_one_task(was_reviewed, office):
+    if was_reviewed:
+        lines = [{"title": "以前の資料", "file": 0}]
+        ExposureReview(pk=1, is_open=False, exposures=lines).store_as(SYSTEM, action="inspect_file")
+    sheets = [put_up(name) for name in ("box-in-merged-cell.xlsx", "masking-format.xlsx", "name-in-a-filter.xlsx")]
+    for sheet in sheets:
+        earlier_verdict(sheet.file)
+    run_review()
+    assert [download(sheet).status_code for sheet in sheets] == [404, 200, 200]
+    (task,) = tasks(office, "exposures") + tasks(office, "public_assessments")
+    client = Visitor(office).client
+    page = client.get(task.url).text
+    assert [page.count(sheet.file.name) for sheet in sheets] == [1, 1, 1]
+    assert ("以前の資料" in page) == was_reviewed
+
+    client.post(task.url, {"conclusion": "確認した。"})
+    assert (run_review(), tasks(office, "exposures"), len(tasks(office, "public_assessments"))) == (0, [], 3)
+    for sheet, choice in zip(sheets, ["as_is", "hold", "as_is"], strict=True):
+        client.post(reverse("clear_file", args=[sheet.file_id]), {"clearance": choice, "reason": "確認済み"})
+    assert [download(sheet).status_code for sheet in sheets] == [404, 404, 200]
+    assert len(tasks(office, "public_assessments")) == 2
+
+
+@pytest.mark.parametrize(
+    ("name", "verdict", "status"),
+    [
+        ("masking-format.xlsx", FOUND | {"clearance": "as_is"}, 200),
+        ("thick-line.xlsx", FOUND | {"clearance": "as_is"}, 404),
+        ("arrow-below-a-cell.xlsx", FOUND, 404),
+        ("arrow-below-a-cell.xlsx", None, 200),
+        ("hidden-layer.pdf", FOUND, 404),
+        ("hidden-layer.pdf", FOUND | {"clearance": "as_is"}, 200),
+    ],
+)
+def test_a_published_file_stays_as_it_was_unless_it_can_never_pass(name, verdict, status):
+    sheet = put_up(name)
+    if verdict:
+        earlier_verdict(sheet.file, **verdict)
+    run_review()
+    response = download(sheet)
+    assert (response.status_code, response.getvalue() == outside(name)) == (status, status == 200)
+
+
+def test_a_clean_verdict_on_a_workbook_is_not_trusted_for_a_new_publication(office):
+    row, sheet = assessment_with("評価書.xlsx", outside("name-in-a-filter.xlsx"))
+    earlier_verdict(sheet.file)
+    with pytest.raises(gate.FileHeld, match=r"判定できません.*PDF"):
+        show_assessment(row, is_shown=True, actor=office)
+    page = Visitor(office).client.get(reverse("file_findings", args=[sheet.file_id])).text
+    assert "PDFでの公表をお勧めします" in page
+    assert tasks(office, "exposures") == []
+
+
+@pytest.mark.parametrize("is_held_by_a_person", [True, False])
+def test_a_pdf_that_only_waited_for_a_decision_now_goes_out_as_its_copy(is_held_by_a_person, office):
+    inspection = earlier_verdict(store("記録.pdf", BLACKED_OUT, actor=SYSTEM, purpose="council-papers"), **FOUND)
+    if is_held_by_a_person:
+        for clearance in ("as_is", ""):
+            gate.clear_file(inspection, clearance=clearance, reason="見本", actor=office)
+    run_review()
+    assert FileInspection.objects.get().is_held == is_held_by_a_person

@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pikepdf
 
-from files.gate.findings import Concealed, Concealment
+from files.gate.findings import Concealed, Concealment, picture_pages
 from files.redaction.flattening import flatten, refuse_marked
 from printing.uploads.pages import to_bytes
 
@@ -31,8 +31,7 @@ def make_copy(name: str, content: bytes, shown: bytes, findings: Sequence[Concea
 def _pages_to_flatten(findings: Sequence[Concealed], count: int) -> list[int]:
     if any(finding.kind == Concealment.UNEXAMINED for finding in findings):
         return list(range(1, count + 1))
-    kinds = (Concealment.COVERED, Concealment.IN_PAGE)
-    return sorted({finding.page for finding in findings if finding.page and finding.kind in kinds})
+    return picture_pages(findings)
 
 
 def _save_only(pdf: pikepdf.Pdf, numbers: list[int], path: Path) -> None:

@@ -17,6 +17,7 @@ class AuditsConfig(AppConfig):
         from audits.services import trail_checks
         from audits.shares import register_shares
         from audits.sheets import register_paper
+        from audits.trail.backlog import keep_up
         from audits.trail.erasures import forget
         from audits.trail.indexing import complete
         from audits.upgrading import after_migrate
@@ -24,11 +25,13 @@ class AuditsConfig(AppConfig):
         from dispatches import kinds
         from history.signals import rows_written
         from notices import hourly, housekeeping, jobs, nightly
+        from notices.workers import ticker
         from records.demo.demo import register_part
 
         register_part(load_audits)
         housekeeping.register(lambda now: complete(), "変更履歴の索引の更新")
         hourly.register(lambda now: complete(), "変更履歴の索引の更新")
+        ticker.register(keep_up)
         rows_written.connect(forget, sender=Erasure)
         register_purposes()
         register_documents()

@@ -11,7 +11,6 @@ urlpatterns = in_menu(
     path("print/", views.PersonalFileListView.as_view(), name="print_file_entries"),
     path("publish-migrated/", publication_views.PublishMigratedFilesView.as_view(), name="publish_migrated_files"),
     path("<int:pk>/", views.view_personalfile, name="view_personalfile"),
-    path("<int:pk>/history/", views.personal_file_history, name="personal_file_history"),
     path("<int:pk>/count/", step_views.CountPersonalFileView.as_view(), name="count_personal_file"),
     path("<int:pk>/counts/<int:count>/correct/", step_views.CorrectFileCountView.as_view(), name="correct_file_count"),
     path("<int:pk>/publish/", step_views.PublishFileEntryView.as_view(), name="publish_file_entry"),

@@ -176,13 +176,6 @@ def view_personalfile(request: HttpRequest, pk: int) -> HttpResponse:
     return render(request, "file_register/personal_file.html", context)
 
 
-def personal_file_history(request: HttpRequest, pk: int) -> HttpResponse:
-    """個人情報ファイルの履歴."""
-    file = rules.find(PersonalFile.objects.all(), request.user, "personal_file_history", pk=pk)
-    context = {"file": file, "story": presenting.story(request.user, file), "trail": (file._meta.label_lower, pk)}
-    return render(request, "file_register/personal_file_history.html", context)
-
-
 class EditPersonalFileView(ServiceFormView):
     form_class = EditPersonalFileForm
     service = partial(services.edit_personal_file, together=True)

@@ -10,7 +10,7 @@ from django.db import models
 
 from common import fiscal_year, last_days
 from common.templatetags.ui import moment_text
-from common.wareki import PartialDate, format_date
+from common.wareki import format_date
 from history import actions, deleted
 from history.keyed_texts import Decrypted
 from history.versions import VersionModel
@@ -44,7 +44,6 @@ class Entry:
     row: Any = None
     before: Any = None
     after: Any = None
-    note: str = ""
 
     @property
     def typed_reason(self) -> str:
@@ -69,7 +68,7 @@ def entries(rows: Iterable[models.Model], subjects: Mapping[models.Model, str] |
     found: list[tuple[datetime, int, str, Entry]] = []
     for row in rows:
         trail = trails[type(row), row.pk]
-        names = _Names(row)
+        names = Names(row)
         subject = (subjects or {}).get(row, row.trail_subject)  # type: ignore[attr-defined]
         # A clock that was set back does not turn the order round.
         reached = accumulate((written.history_date for written in trail), max)
@@ -87,26 +86,13 @@ def between(pairs: Iterable[tuple[Any, Any]]) -> list[list[Change]]:
     pairs = list(pairs)
     if not pairs:
         return []
-    names = _Names(pairs[0][1].instance_type())
+    names = Names(pairs[0][1].instance_type())
     for field in pairs[0][1].tracked_fields:
         if field.remote_field is not None:
             keys = {getattr(row, field.attname) for pair in pairs for row in pair if row}
             names.learn(field.remote_field.model, keys)
     told = [_changes(before, after, names) for before, after in pairs]
     return [[change for change in changes if change.before or change.after] for changes in told]
-
-
-def of_row(row: models.Model, before: Any, after: Any, without: Collection[str]) -> list[Change]:
-    """How two history rows differ but for the fields `without`; `row` may have the related rows at hand."""
-    respelt = [field.name for field in after.tracked_fields if _is_same_date(before, after, field.attname)]
-    return _changes(before, after, _Names(row), [*without, *respelt])
-
-
-def _is_same_date(before: models.Model, after: models.Model, name: str) -> bool:
-    """R9.4.1 and 令和9年4月1日 are one date."""
-    old = getattr(before, name, None)
-    new = getattr(after, name)
-    return isinstance(old, PartialDate) and isinstance(new, PartialDate) and old.told() == new.told()
 
 
 def trails_of(rows: Iterable[Any]) -> dict[tuple[type, Any], list[Any]]:
@@ -149,7 +135,7 @@ def joined(parts: list[Entry]) -> Entry:
     return replace(parts[0], subject="、".join(subjects), changes=changes, reason=reason)
 
 
-def _entry(row: models.Model, before: Any, after: Any, names: "_Names", subject: str) -> Entry:
+def _entry(row: models.Model, before: Any, after: Any, names: "Names", subject: str) -> Entry:
     return Entry(
         when=after.history_date,
         actor_name=after.actor_name,
@@ -166,7 +152,7 @@ def _entry(row: models.Model, before: Any, after: Any, names: "_Names", subject:
     )
 
 
-def _first_values(after: Any, names: "_Names") -> list[Change]:
+def _first_values(after: Any, names: "Names") -> list[Change]:
     shown = after.instance_type.SHOWN_AT_CREATION
     if not shown:
         return []
@@ -174,7 +160,7 @@ def _first_values(after: Any, names: "_Names") -> list[Change]:
     return [change for change in _changes(None, after, names, others) if change.after]
 
 
-def _changes_on_page(row: models.Model, before: Any, after: Any, names: "_Names") -> list[Change]:
+def _changes_on_page(row: models.Model, before: Any, after: Any, names: "Names") -> list[Change]:
     """The end of a setting's period is shown as its form asks for it."""
     old, new = (getattr(state, last_days.STORED, None) for state in (before, after))
     if old == new or isinstance(row, VersionModel):
@@ -183,7 +169,7 @@ def _changes_on_page(row: models.Model, before: Any, after: Any, names: "_Names"
     return [*_changes(before, after, names, [last_days.STORED]), end]
 
 
-def _changes(before: Any, after: Any, names: "_Names", without: Collection[str] = ()) -> list[Change]:
+def _changes(before: Any, after: Any, names: "Names", without: Collection[str] = ()) -> list[Change]:
     changed = []
     is_deleted = after.history_type == "-"  # such a row repeats the last values
     for field in after.tracked_fields:
@@ -205,7 +191,7 @@ def words_between(history: Any, before: Mapping[str, Any], after: Mapping[str, A
     """Where two canonical forms (history.chain.content_of) of a row of the table `history` differ."""
     live, fields = history.instance_type, {field.attname: field for field in history._meta.concrete_fields}
     fields |= {field.attname: field for field in live._meta.concrete_fields if field.attname in fields}
-    names = _Names(live())
+    names = Names(live())
     return [
         Change(str(field.verbose_name), *(names.shown(field, field.to_python(side[name])) for side in (before, after)))
         for name, field in fields.items()
@@ -215,7 +201,7 @@ def words_between(history: Any, before: Mapping[str, Any], after: Mapping[str, A
 
 def text_of(row: models.Model, field: models.Field) -> str:
     """The present value of a field, as its history would show it."""
-    return _Names(row).shown(field, field.value_from_object(row))
+    return Names(row).shown(field, field.value_from_object(row))
 
 
 def _plain(value: object) -> str:
@@ -225,11 +211,13 @@ def _plain(value: object) -> str:
     return str(value)
 
 
-class _Names:
+class Names:
     """Texts of values; the names behind foreign keys are those that `row` has at hand, others are asked once each."""
 
-    def __init__(self, row: models.Model) -> None:
+    def __init__(self, row: models.Model | None = None) -> None:
         self._known: dict[tuple[type, Any], str] = {}
+        if row is None:
+            return
         for field in row._meta.concrete_fields:
             if field.remote_field is not None and field.is_cached(row):  # type: ignore[attr-defined]
                 target = getattr(row, field.name)

@@ -26,6 +26,7 @@ urlpatterns = [
     path("site/", include("public.site.views")),
     # Without a prefix each of their routes is tried, so they come after those that one comparison passes over.
     path("", include("records.urls")),
+    path("", include("audits.sheet_history.urls")),
     path("", include("operations.urls")),
     path("", include("signin.urls")),
     path("", include("administration.urls")),

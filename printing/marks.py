@@ -66,6 +66,11 @@ def runs(text: str, baseline: str | None) -> list[Run]:
     return _by_line(_trimmed(_joined(_bridged(_joined(pieces)))))
 
 
+def split_words(text: str) -> list[str]:
+    """Return its words; joined they are `text`."""
+    return _WORDS.findall(text)
+
+
 def html(pieces: Sequence[Run]) -> SafeString:
     """The pieces as markup: escaped, the changed ones in `<b class="chg">`, full-width numbers kept on one line."""
     parts = (f'<b class="chg">{_escaped(run.text)}</b>' if run.changed else _escaped(run.text) for run in pieces)

@@ -33,7 +33,8 @@ class ActivityPage(EntryPage):
         versions = list(SCANS.asked(visible_versions(user, activity), user))
         super().__init__(user, versions, day, today)
         shown, registered = self.shown, self.registered
-        self.activity, self.lines, self.events = activity, lines(shown), Story(versions).outcomes
+        self.activity = activity
+        self.lines = lines(shown)
         files = filings.parts_of(self.pending)[1:] if self.pending else []
         self.companions = [one for one in files if rules.may_on(user, f"view_{one._meta.model_name}", one)]
         self.deceased_article = regime.on(day).living_only if shown.has_deceased else ""

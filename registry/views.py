@@ -44,14 +44,6 @@ def view_activity(request: HttpRequest, pk: int) -> HttpResponse:
     return render(request, "registry/activity.html", context)
 
 
-def activity_history(request: HttpRequest, pk: int) -> HttpResponse:
-    """業務登録の履歴."""
-    activity = rules.find(Activity.objects.all(), request.user, "activity_history", pk=pk)
-    story = presenting.story(request.user, activity)
-    context = {"activity": activity, "story": story, "trail": (activity._meta.label_lower, pk)}
-    return render(request, "registry/activity_history.html", context)
-
-
 _VERSIONS = ActivityVersion.objects.with_first_registered_on().select_related(
     "activity", "department__parent", "replaces"
 )

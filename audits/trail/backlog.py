@@ -37,6 +37,13 @@ def _index_or_queue(most: int) -> int:
     return left
 
 
+def keep_up() -> int:
+    """Index one batch for the worker, and return how many changes are left."""
+    if not indexing.left() or connection.is_read_only:  # type: ignore[attr-defined]
+        return 0
+    return indexing.catch_up()
+
+
 def _queue() -> None:
     if not DBTaskResult.objects.filter(task_path=index_more.module_path, status=TaskResultStatus.READY).exists():
         index_more.enqueue()

@@ -1,7 +1,7 @@
 """変更の索引づくり: from the links of the chain to rows that can be searched.
 
-The index follows the chain: no save waits for it. The worker brings it up to date each hour and when a page asks
-(`backlog`), and `index_changes` does so by hand.
+The index follows the chain: no save waits for it. The worker brings it up to date within a minute (`backlog`),
+and `index_changes` does so by hand.
 """
 
 import json

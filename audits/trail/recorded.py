@@ -10,13 +10,14 @@ from django.http import Http404
 from django.utils import timezone
 from django.utils.safestring import SafeString
 
+from audits.sheet_history.links import history_url
 from audits.trail import display, registers
 from common.wareki import format_date
 from file_register import presenting as files
-from file_register.models import PersonalFile, PersonalFileVersion
+from file_register.models import FileActivity, PersonalFile, PersonalFileVersion
 from history import deleted
 from history.chain import tables
-from history.changes import Change, trails_of
+from history.changes import Change, Entry, entries, trails_of
 from history.links import Link
 from history.stories import Story
 from history.verifying import INSERTED, Fault, check
@@ -28,7 +29,7 @@ from records.models import RecordVersion
 from records.register import stories
 from records.sheets.kinds import KINDS
 from registry import presenting as activities
-from registry.models import Activity, ActivityVersion
+from registry.models import Activity, ActivityVersion, CollectingForm
 
 # The official sheets that print nothing but the columns of their own row, so that an old row prints as it was.
 _SHEETS = {kind.model: kind.sheet_code for kind in KINDS.values()}
@@ -46,6 +47,8 @@ class State:
 
 def _whole(user: User, row: Any) -> tuple[Story, list[Any]]:
     """The story that `row` belongs to, and the rows that its evidence holds besides."""
+    if isinstance(row, CollectingForm | FileActivity) and not getattr(row.version, "is_published_copy", False):
+        row = row.version
     if isinstance(row, Activity | ActivityVersion):
         story = activities.story(user, getattr(row, "activity", row))
         return story, [form for version in story.versions for form in version.collecting_forms.all()]
@@ -73,14 +76,22 @@ class Recorded:
             raise Http404
         self.is_struck_out = last.history_type == "-"
         self.story, besides = (Story([], [self.record]), []) if self.is_struck_out else _whole(user, self.record)
-        self.story.writes = display.named(self.story.writes)
         self.trails = trails_of([*self.story.rows, *besides])
         # What the page shows where no 基準日 is given.
         self.main = (
             self.story.current if self.story.versions and self.record not in self.story.versions else self.record
         )
         self.title = display.subject(register, str(self.main))
-        self.days = {timezone.localdate(write.when) for write in self.story.writes}
+        own_trails = [self.trails[type(row), row.pk] for row in self.story.rows]
+        self.days = {timezone.localdate(row.history_date) for trail in own_trails for row in trail}
+
+    def writes(self) -> list[Entry]:
+        """Return its history as a plain list, newest first."""
+        return display.named(entries(self.story.rows))
+
+    def sheet_history_url(self, change: Link | None = None) -> str:
+        """Return the page that shows its history on its sheet; empty for a row that has none."""
+        return history_url(self.main, change) if self.story.versions else ""
 
     def on(self, in_force_on: date | None, entered_by: date) -> State:
         """The version in force on a day, by what had been entered at the end of another."""

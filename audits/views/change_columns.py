@@ -27,6 +27,10 @@ def _summary(row: IndexedChange) -> SafeString:
     return render_to_string("audits/_change_summary.html", {"row": row})
 
 
+def _url(row: IndexedChange) -> str:
+    return reverse("recorded_changes", args=[row.register, row.record], query={"change": row.sequence})
+
+
 def _register() -> Case:
     return Case(*(When(register__in=registers.models_of(key), then=Value(key)) for key in registers.REGISTERS))
 
@@ -39,7 +43,7 @@ COLUMNS = [
     ),
     Column("操作", "action_label", below=_reason, kind=Kind.CHOICE, heading={"class": "w-dept"}),
     Column(
-        "対象", "subject_label", link=lambda row: reverse("recorded_changes", args=[row.register, row.record]),
+        "対象", "subject_label", link=_url,
         below=lambda row: _second_line(row.register_label), is_main=True, expression="subject",
         heading={"class": "w-dept"},
     ),

@@ -7,6 +7,7 @@ from typing import Any
 
 from django.db.models import QuerySet
 from django.http import HttpRequest, HttpResponse
+from django.shortcuts import redirect
 from django.utils import timezone
 from django.views.decorators.http import require_GET
 
@@ -134,16 +135,26 @@ def _too_many(most: int) -> str:
 
 @require_GET
 def recorded_changes(request: HttpRequest, register: str, pk: int) -> HttpResponse:
-    """記録別の変更履歴: a record's story, its state on a pair of days, and what differs from another pair."""
+    """記録別の変更履歴: a record's state on a pair of days, and what differs from another pair.
+
+    Without a day, an entry of the six registers leads to its sheet, unless its history rows were tampered with.
+    """
     recorded = Recorded(register, pk, request.user)
     form, links = RecordDaysForm(request.GET, has_versions=bool(recorded.story.versions)), recorded.links()
+    faults = recorded.faults(links)
+    change = {str(link.sequence): link for link in links}.get(request.GET.get("change", ""))
+    sheet_url = recorded.sheet_history_url(change)
+    has_days = any(name in request.GET for name in RecordDaysForm.base_fields)
+    if sheet_url and not has_days and not faults:
+        return redirect(sheet_url)
     context = {
         "recorded": recorded,
         "form": form,
-        "story": recorded.story,
+        "has_days": has_days,
+        "sheet_url": sheet_url,
         "stored": display.stored_values(recorded.trails.values(), links),
         "links": links,
-        "faults": registers.labelled(recorded.faults(links)),
+        "faults": registers.labelled(faults),
         "register": registers.label_of(register),
     }
     if form.is_valid():

@@ -81,6 +81,7 @@ RECORDS = {
     "view_outofpurposeuseversion": Rule("目的外利用記録票の閲覧", _SEE_RECORD, only=READS),
     "view_outsourcingversion": Rule("外部委託記録票の閲覧", _SEE_RECORD, only=READS),
     "view_provisionversion": Rule("外部提供記録票の閲覧", _SEE_RECORD, only=READS),
+    "record_history": Rule("記録票の履歴の閲覧", _SEE_RECORD, only=READS),
     "print_record": Rule("記録票の印刷", _SEE_RECORD, only=READS),
     "print_records": page("記録票の一括印刷", only=READS),
     "create_proposal": Rule(

@@ -41,6 +41,11 @@ REGISTRY = {
     "view_activity": Rule("業務登録の閲覧", _SEE_ACTIVITY, only=READS),
     "view_activityversion": Rule("業務登録票の閲覧", _SEE_ACTIVITY),
     "activity_history": Rule("業務登録の履歴の閲覧", _SEE_ACTIVITY, only=READS),
+    "read_cell_comments": Rule(
+        "変更履歴での欄へのコメントの閲覧",
+        {Role.CLERK: own(), Role.HEAD: own(), Role.OFFICE: ward(), Role.AUDITOR: ward()},
+        only=READS,
+    ),
     "print_activity": Rule("業務登録票の印刷", _SEE_ACTIVITY, only=READS),
     "print_activities": page("業務登録票の一括印刷", only=READS),
     "attach_activity_scan": Rule(

@@ -150,7 +150,7 @@ def test_a_record_is_shown_as_entered_by_a_day_and_beside_another(auditor):
     record.save_as(SYSTEM, action="correct_record", reason="誤記のため")
     end_transaction()
     url = reverse("recorded_changes", args=["records.linkageversion", record.pk])
-    today = auditor.get(url)
+    today = auditor.get(url, {"entered_by": timezone.localdate()})
     assert was in today.context["sheets"][0][1]
     assert "検証済" in today.content.decode()
     both = auditor.get(url, {"entered_by": "2099-04-01", "than": timezone.localdate().isoformat()}).context

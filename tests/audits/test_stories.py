@@ -29,6 +29,7 @@ from tests.seeds import seed_layouts
 from tests.wards import shared
 
 pytestmark = pytest.mark.django_db
+TODAY = {"entered_by": ""}
 ITEMS = "\n".join(f"項目{number}" for number in range(1, 13))
 
 
@@ -58,50 +59,6 @@ def history_url(record, name="recorded_changes"):
     return reverse(name, args=[record._meta.label_lower, record.pk])
 
 
-def test_each_version_tells_who_asked_who_approved_why_and_from_when(versions):
-    auditor = signed_in(Role.AUDITOR)
-    for url in (*(one.get_absolute_url() for one in versions), history_url(versions[0].linkage)):
-        page = auditor.get(url)
-        story = page.text.partition('id="trail"')[2].partition('id="stored"')[0]
-        told = ["照会項目の追加", "法改正のため", "起案 花子", "承認 太郎", "令和5年1月1日から"]
-        assert [words for words in told if words not in story] == []
-        newest, oldest = page.context["story"].chapters
-        assert (newest.name, oldest.name, newest.reason) == ("第2版", "第1版", "法改正のため")
-        assert [(one.action, one.actor_name) for one in newest.procedure[1:3]] == [
-            ("request_approval", "起案 花子"),
-            ("approve_proposal", "承認 太郎"),
-        ]
-        assert {"改めた目的", "令和5年1月1日"} <= {change.after for change in newest.changes}
-
-
-def test_a_step_is_one_line_and_a_run_of_draft_edits_another(versions):
-    page = signed_in(Role.AUDITOR).get(versions[0].get_absolute_url())
-    decision, _, _, _, edits, begun, *_ = page.context["story"].steps
-    assert (decision.action, begun.action) == ("decide_proposal", "revise_record")
-    assert "第1版　失効日" in [change.label for change in decision.changes]
-    assert "法改正のため" in decision.note
-    assert (edits.action_label, "5回" in edits.note) == ("下書きの編集", True)
-    assert (edits.changes[0].before, edits.changes[0].after) == (versions[0].purpose, "改めた目的")
-    assert "書きかけ" not in page.text
-    assert "<del>項目7</del>" in page.text
-    assert '<span class="chg">生年月日</span>' in page.text
-
-
-def test_two_corrections_stay_two_lines(versions):
-    record, office = LinkageVersion.objects.get(pk=versions[1].pk), person(Role.OFFICE)
-    for purpose in ("一度目", "二度目"):
-        record.store_as(office, action="correct_record", reason="誤記のため", purpose=purpose)
-    found = signed_in(Role.AUDITOR).get(record.get_absolute_url()).context["story"].steps
-    assert [step.changes[0].after for step in found[:2]] == ["二度目", "一度目"]
-
-
-def test_another_department_reads_neither_a_draft_nor_the_proposal(versions):
-    change_of(LinkageVersion.objects.get(pk=versions[1].pk), purpose="まだ見せない目的")
-    page = signed_in(Role.CLERK).get(versions[1].get_absolute_url())
-    assert [chapter.name for chapter in page.context["story"].chapters] == ["第2版", "第1版"]
-    assert [words for words in ("まだ見せない目的", "相手方の変更", "照会項目の追加") if words in page.text] == []
-
-
 def test_in_force_on_a_day_and_entered_by_a_day_are_asked_apart_and_together(versions):
     first, second = versions
     auditor, today = signed_in(Role.AUDITOR), timezone.localdate()
@@ -111,7 +68,7 @@ def test_in_force_on_a_day_and_entered_by_a_day_are_asked_apart_and_together(ver
     corrected.store_as(SYSTEM, action="correct_record", reason="誤記のため", purpose="正した目的")
 
     def shown(**days):
-        state = auditor.get(history_url(second), days).context["state"]
+        state = auditor.get(history_url(second), days or TODAY).context["state"]
         return state and state.row.purpose
 
     assert shown(as_of="2022-06-01") == shown(as_of="2022-12-31") == first.purpose
@@ -145,7 +102,7 @@ def test_every_change_of_a_record_is_found_by_its_partner_and_its_page_names_it(
     indexing.complete()
     found = searching.found({"q": "電算結合 NTTデータ 1309-14", "register": "records.linkageversion"})
     assert found.count() == LinkageVersion.history.count()
-    assert ("相手方", versions[1].partner_name) in signed_in(Role.AUDITOR).get(history_url(versions[1])).context[
+    assert ("相手方", versions[1].partner_name) in signed_in(Role.AUDITOR).get(history_url(versions[1]), TODAY).context[
         "recorded"
     ].identity()
 
@@ -153,7 +110,9 @@ def test_every_change_of_a_record_is_found_by_its_partner_and_its_page_names_it(
 def test_a_draft_is_not_shown_as_a_version_in_force(versions):
     draft = the_record(change_of(LinkageVersion.objects.get(pk=versions[1].pk), purpose="案"))
     auditor = signed_in(Role.AUDITOR)
-    assert ["効力なし" in auditor.get(history_url(one)).context["state"].words for one in (draft, versions[1])] == [
+    assert [
+        "効力なし" in auditor.get(history_url(one), TODAY).context["state"].words for one in (draft, versions[1])
+    ] == [
         True,
         False,
     ]
@@ -165,14 +124,13 @@ def test_an_activity_has_its_story_and_both_days_too():
     end_transaction()
     auditor = signed_in(Role.AUDITOR)
     assert (
-        history_url(first.activity, "record_evidence")
+        history_url(second, "record_evidence")
         in auditor.get(reverse("activity_history", args=[first.activity_id])).text
     )
     page = auditor.get(history_url(second), {"as_of": "2022-03-31"}).context
     assert (page["state"].row.id, page["faults"]) == (first.pk, [])
-    newest = page["story"].chapters[0]
-    assert (newest.reason, [change.after for change in newest.changes]) == ("内容の変更", ["改めた目的"])
-    assert [step.action for step in newest.procedure] == ["revise_activity", "submit_activity", "register_activity"]
+    released = auditor.get(history_url(first.activity))
+    assert released.url == f"{reverse('activity_history', args=[first.activity_id])}?version={second.pk}"
 
 
 def test_a_granted_request_for_abolition_is_not_told_as_withdrawn():
@@ -181,5 +139,5 @@ def test_a_granted_request_for_abolition_is_not_told_as_withdrawn():
     request = request_activity_abolition(version, on=ends_on, reason="事業の終了", actor=clerk)
     register_activity(request, on=ends_on, actor=SYSTEM)
     page = signed_in(Role.AUDITOR).get(reverse("activity_history", args=[version.activity_id]))
-    newest = page.context["story"].chapters[0]
-    assert (newest.name, newest.state, newest.reason) == ("終了・廃止", "登録済", "事業の終了")
+    assert "終了・廃止　登録済" in page.text
+    assert "理由：事業の終了" in page.text

@@ -15,7 +15,6 @@ from councils.papers.filings import add_filing_papers
 from councils.papers.packet import print_packet
 from councils.papers.packet_contents import is_outdated
 from councils.papers.services import distribute
-from history.stories import Story
 from history.writing import SYSTEM
 from notices.models import Notice
 from organization.models import Role
@@ -86,11 +85,6 @@ def test_c13_the_second_packet_has_the_reason_and_the_marks_and_the_first_stays(
     assert "特定するため" not in bold
     assert pages(adjourned(later))[1:] == [summary, sheet]
     assert pages(meeting) == first
-
-    changed = the_record(change)
-    chapters = Story([the_record(proposal), changed]).chapters
-    (chapter,) = [chapter for chapter in chapters if chapter.version == changed]
-    assert [one.label for one in chapter.changes] == ["目的"]
 
 
 def test_the_department_adds_to_the_paper_until_the_packet_is_settled(meeting, client):

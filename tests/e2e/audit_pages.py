@@ -15,6 +15,7 @@ from audits.trail import indexing
 from common import fiscal_year
 from history.verifying import CHANGED
 from records.models import LinkageVersion
+from records.sheets.kinds import LINKAGE
 from tests.audits.factories import picture
 from tests.e2e.drafts import person
 from tests.e2e.page import Page
@@ -98,7 +99,9 @@ def changes():
         Page("change_list", "kansa"),
         Page("change_list", "kansa", query=f"?actor={person('shuno-tanto').pk}&since=R3.4.1"),
         Page("recorded_changes", "kansa", ["records.linkageversion", record.pk], query=f"?than={today}"),
-        Page("recorded_changes", "kansa", ["registry.activity", record.activity_id]),
+        Page("recorded_changes", "kansa", ["registry.activity", record.activity_id], query="?entered_by="),
+        Page("record_history", "kansa", [LINKAGE, record.pk]),
+        Page("record_history", "shuno-tanto", [LINKAGE, record.pk], query="?cell=purpose&as_of=H1.1.8"),
         Page("recorded_changes", "kansa", ["organization.user", person("kansa").pk], query="?as_of=H1.1.8"),
         Page("unusual_changes", "kansa"),
     ]

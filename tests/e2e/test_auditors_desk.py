@@ -45,8 +45,10 @@ def test_the_auditor_finds_a_correction_and_takes_its_evidence_along(ward):
     ward.picture(page, "auditor-changes")
     page.get_by_role("rowheader").get_by_role("link").click()
     expect(heading(page)).to_have_text(str(record))
-    expect(page.locator(".chip", has_text="検証済")).to_be_visible()
-    expect(page.get_by_role("region", name="印刷プレビュー")).to_contain_text("あとで直した目的")
+    expect(page.get_by_role("region", name="「正誤」の内容")).to_contain_text("誤記のため")
+    page.get_by_role("link", name="電算結合の目的： 正誤").click()
+    expect(page.get_by_role("region", name="「電算結合の目的」の変更")).to_be_focused()
+    expect(page.get_by_role("article")).to_contain_text("あとで直した目的")
     with page.expect_download() as found:
         page.get_by_role("link", name="証拠ファイル").click()
     assert "verify.py" in ZipFile(found.value.path()).namelist()
@@ -77,13 +79,14 @@ def test_each_of_the_auditors_five_questions_takes_at_most_three_pages(ward):
         yield
         assert walk.loads - home <= 3
 
-    def open_the_record():
+    def open_the_history():
         open_from_the_menu(page, "電算結合")
         follow(main.locator(f"a[href='{first}']"))
+        follow(main.get_by_role("link", name="変更履歴", exact=True))
 
     with question():  # who changed it, when and why
-        open_the_record()
-        step = page.get_by_role("list", name="操作（新しい順）").get_by_role("listitem").filter(has_text="誤記のため")
+        open_the_history()
+        step = page.locator("#changes").get_by_role("listitem").filter(has_text="誤記のため")
         expect(step).to_contain_text(person("kokai-tanto").name)
         expect(step.locator("time")).to_contain_text(f".{last.month}.{last.day} ")
     with question():  # what was in force on a day
@@ -103,7 +106,7 @@ def test_each_of_the_auditors_five_questions_takes_at_most_three_pages(ward):
         walk.start("要確認操作")
         expect(main.get_by_role("heading", name="別の職員の確認を経ていない操作")).to_be_visible()
     with question():  # the evidence of one record
-        open_the_record()
+        open_the_history()
         with page.expect_download() as found:
             main.get_by_role("link", name="証拠ファイル").click()
         assert "先月直した目的" in ZipFile(found.value.path()).read("changes.csv").decode()

@@ -7,11 +7,12 @@ from django.core.exceptions import ValidationError
 from django.urls import reverse
 from django.utils import timezone
 
-from file_register import duties, presenting, services
+from file_register import duties, services
 from file_register.duties import DutyKind
 from history.writing import SYSTEM
 from organization.models import Role
 from registry.procedure.effects import BuiltUpon
+from tests.audits.sheet_history.pages import history_of
 from tests.file_register.factories import STARTS, changed_file, counted, published, registered_file
 from tests.home.dashboards import tasks
 from tests.organization.factories import person
@@ -120,6 +121,6 @@ def test_the_duty_after_a_corrected_typo_counts_from_the_correction(version):
 
 
 def test_the_history_shows_the_count_and_the_publication_as_they_were_entered(version):
-    steps = presenting.story(person(Role.OFFICE), version.file).steps
-    shown = {change.label: change.after for step in steps for change in step.changes}
-    assert (shown["本人の数"], shown["帳簿"]) == ("1,500人", "個人情報ファイル簿")
+    page = history_of(version, person(Role.OFFICE))
+    assert "1,500人" in page.step("本人の数の記入").added
+    assert "個人情報ファイル簿" in page.step("掲載").added

@@ -10,6 +10,7 @@ from django.urls import reverse
 
 from file_register.services import abolish_personal_file
 from history.writing import SYSTEM
+from tests.audits.sheet_history.pages import HistoryPage
 from tests.file_register.factories import change_of, changed_file, counted, file_in, published, registered_file
 from tests.registry.factories import registered_activity
 from tests.registry.small_ward import SmallWard
@@ -143,11 +144,10 @@ def test_history_has_every_write_of_the_file_newest_first(ward):
     version = counted(ward.versions["registered"], "1,000人")
     published(version)
     abolish_personal_file(version, on=date(2026, 4, 1), reason="事業の終了", actor=SYSTEM)
-    entries = ward.client("担当").get(url(version, "personal_file_history")).context["story"].steps
-    assert entries[0].action_label == "個人情報ファイルの廃止"
-    assert {"個人情報ファイルの起案", "本人の数の記入", "個人情報ファイル簿への掲載"} <= {
-        entry.action_label for entry in entries
-    }
+    page = HistoryPage(ward.client("担当"), url(version, "personal_file_history"))
+    steps = [line.split()[1] for line in page.steps]
+    assert steps[0] == "個人情報ファイルの廃止"
+    assert {"作成", "本人の数の記入", "個人情報ファイル簿への掲載"} <= set(steps)
 
 
 def test_history_hides_a_draft_of_others(ward):

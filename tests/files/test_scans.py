@@ -164,10 +164,8 @@ def test_the_history_of_the_entry_tells_what_was_attached_and_taken_off_by_whom_
     kept = attached(register, register.registered(), office, title="ほかの票")
     name = {"activity": "activity_history", "file": "personal_file_history"}[register.name]
     answer = signed_in(people[Role.CLERK]).get(reverse(name, args=[getattr(version, f"{register.name}_id")]))
-    told = [entry for entry in answer.context["story"].steps if "写し" in entry.subject]
-    assert [(entry.subject.endswith("の写し「平成12年の届出」"), entry.actor_name) for entry in told] == [
-        (True, "情報 花子"), (True, "情報 花子"),
-    ]  # fmt: skip
+    told = [line for line in answer.context["history"].steps if "の写し「平成12年の届出」" in "".join(line.fields)]
+    assert [line.credit.person.name for line in told] == ["情報 花子", "情報 花子"]
     assert told[0].reason == "別の業務の票だったため"
     assert "平成12年の届出" in answer.content.decode()
     assert kept.title not in answer.content.decode()

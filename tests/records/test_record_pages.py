@@ -54,10 +54,12 @@ class TestADecidedLinkage:
         assert client.get(reverse("view_linkageversion", args=[the_record(submitted()).pk])).status_code == 404
 
     def test_an_auditor_alone_is_led_to_what_the_record_was_on_each_day(self, client, record):
+        history = reverse("record_history", args=[LINKAGE, record.pk])
         for role in (Role.AUDITOR, Role.OFFICE):
             client.force_login(person(role))
             link = reverse("recorded_changes", args=["records.linkageversion", record.pk])
-            assert (link in client.get(record.get_absolute_url()).text) == (role == Role.AUDITOR)
+            assert history in client.get(record.get_absolute_url()).text
+            assert (link in client.get(history).text) == (role == Role.AUDITOR)
 
     def test_the_list_of_a_day_holds_what_was_in_force_on_it(self, client, record):
         client.force_login(person(Role.AUDITOR))

@@ -21,6 +21,7 @@ from registry.services import (
     register_activity,
     revise_activity,
 )
+from tests.audits.sheet_history.pages import HistoryPage
 from tests.organization.factories import person
 from tests.records.cast import REASON, all_but
 from tests.registry.factories import (
@@ -154,8 +155,8 @@ def test_page_abolishes_and_the_business_says_so_with_day_actor_and_reason(sign_
     page = client.get(answer["Location"])
     assert page.context["page"].state == ("ended", "廃止")
     assert page.context["page"].buttons == []
-    event = page.context["page"].events[0]
-    assert (event.action_label, event.actor_name, event.reason) == ("業務の廃止", "公開 太郎", "事業の終了のため")
+    history = HistoryPage(client, reverse("activity_history", args=[version.activity_id]))
+    assert history.steps[0].endswith("業務の廃止 廃止年月日 理由：事業の終了のため 公開 太郎")
     assert page.context["page"].shown.abolished_on == ON
     assert "事業の終了のため" in page.content.decode()
 

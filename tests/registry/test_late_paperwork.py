@@ -11,7 +11,6 @@ from common import fiscal_year
 from common.wareki import format_date
 from file_register.services import publish_file_entry
 from history.errors import DomainError
-from history.stories import Story
 from history.versions import believed
 from history.writing import SYSTEM
 from notices.models import Notice
@@ -30,6 +29,7 @@ from registry.models import PlanChange
 from registry.plans import services as plans
 from registry.transfers.services import transfer_activity
 from reports.holdings import holdings
+from tests.audits.sheet_history.pages import history_of
 from tests.file_register import factories as files
 from tests.home.dashboards import tasks
 from tests.organization.factories import person
@@ -283,17 +283,11 @@ def test_the_steps_of_a_renewal_lead_to_the_sheet_that_replaced_it(ward):
 
 def test_the_history_shows_for_each_filing_what_it_changed(ward):
     for row in (ward.version, in_force(ward, LINKAGE)):
-        april = change(ward, row, APRIL, responsible="四月の課長")
-        february = change(ward, row, FEBRUARY, purpose="二月の目的")
-        shown = {
-            chapter.version: [changed.after for changed in chapter.changes if "年月日" not in changed.label]
-            for chapter in Story(timeline_of(row).versions(row)).chapters
-        }
-        assert shown == {row: [], april: ["四月の課長"], february: ["二月の目的"], on(APRIL, row): ["四月の課長"]}
-        story = Story(timeline_of(row).versions(row))
-        reasons = {chapter.version: chapter.reason for chapter in story.chapters}
-        assert reasons[on(APRIL, row)] == reasons[april]
-        assert "取下げ" not in [changed.after for step in story.steps for changed in step.changes]
+        change(ward, row, APRIL, responsible="四月の課長")
+        change(ward, row, FEBRUARY, purpose="二月の目的")
+        page = history_of(on(APRIL, row), ward.office)
+        assert [page.credit(cell)[0] for cell in ("purpose", "responsible")] == ["第2版の編集", "第3版の編集"]
+        assert "取下げ" not in page.text
 
 
 def test_an_abolition_that_the_former_owner_asked_for_goes_back_to_the_new_one(ward):

@@ -7,7 +7,6 @@ from django.core.exceptions import ValidationError
 from django.urls import reverse
 from django.utils import timezone
 
-from history.stories import Story
 from history.writing import SYSTEM
 from organization.models import Role
 from organization.reorganizing import NewDepartment, reorganize
@@ -19,6 +18,7 @@ from registry import corrections, services
 from registry.collecting import FormEntry
 from registry.procedure.effects import BuiltUpon
 from tests.assessments.factories import work
+from tests.audits.sheet_history.pages import history_of
 from tests.file_register.factories import file_draft
 from tests.organization.factories import person
 from tests.records import factories as records
@@ -55,8 +55,8 @@ def test_the_number_outlasts_every_undo_and_correction(business):
     corrections.undo_activity_abolition(services.abolish_activity(business, on=ENDED, **WHY), **WHY)
     business = register(corrections.undo_activity_registration(business, **WHY), ENDED)
     assert business.activity.number == NUMBER
-    told = [event.action_label for event in Story([business]).outcomes]
-    assert told == ["業務の登録", "業務の登録の取消し", "業務の廃止の取消し", "業務の廃止", "業務の登録"]
+    told = [line.split()[1] for line in history_of(business, person(Role.AUDITOR)).steps]
+    assert told[:5] == ["登録", "業務の登録の取消し", "業務の廃止の取消し", "業務の廃止", "登録"]
     with refused(ValidationError, "番号は変更できません"):
         corrections.correct_activity(business, values={"number_as_printed": "9004-07"}, lock=business.lock, **WHY)
 

@@ -10,12 +10,12 @@ from django.urls import reverse
 
 from exchange.lives import Entry, Life
 from history.writing import SYSTEM
-from organization.models import Role
 from registry.migrating import ActivityWriter, migrate_activities
 from registry.models import ActivityStatus, ActivityVersion
 from registry.moving import move_activity
-from registry.services import abolish_activity, register_activity, return_activity
-from tests.organization.factories import DepartmentFactory, person
+from registry.services import register_activity, return_activity
+from tests.audits.sheet_history.pages import HistoryPage
+from tests.organization.factories import DepartmentFactory
 from tests.registry.factories import (
     activity_draft,
     activity_in,
@@ -213,36 +213,6 @@ def test_asks_the_same_statements_however_many_versions(ward):
     assert figures[0] <= 10
 
 
-def test_history_tells_every_step_with_its_reason_and_fields(changed, ward):
-    entries = ward.client("担当").get(url(changed, "activity_history")).context["story"].steps
-    assert [entry.action_label for entry in entries][:3] == ["業務の登録", "業務登録の提出", "業務登録の編集"]
-    (change,) = [change for entry in entries for change in entry.changes if change.label == "業務の目的"]
-    assert (change.before, change.after) == ("はじめの目的", "改めた目的")
-    assert "内容の変更" in [entry.reason for entry in entries]
-
-
-def test_history_reads_the_ticked_boxes_by_the_words_of_the_form(ward):
-    version = change_of(ward.versions["registered"], item_kinds=["health"], collected_from=["others"])
-    entries = ward.client("担当").get(url(version, "activity_history")).context["story"].steps
-    changes = {change.label: (change.before, change.after) for entry in entries for change in entry.changes}
-    assert changes["記録項目の種別"] == ("戸籍等事項、生活状況", "心身健康")
-    assert changes["収集の方法"] == ("本人から", "本人以外から")
-
-
-def test_tells_registration_change_and_abolition_with_version_actor_and_reason_newest_first(ward):
-    office = person(Role.OFFICE, name="公開 太郎")
-    first = register_activity(ward.versions["submitted"], on=date(2021, 4, 1), actor=office, reason="新規事業")
-    second = register_activity(submitted_change_of(first), on=date(2022, 4, 1), actor=office)
-    abolish_activity(second, on=date(2023, 4, 1), reason="事業の終了のため", actor=office)
-    events = ward.client("他課の担当").get(url(first)).context["page"].events
-    assert [(event.action_label, event.subject, event.typed_reason or event.note) for event in events] == [
-        ("業務の廃止", "第2版", "事業の終了のため"),
-        ("業務の登録", "第1版、第2版", "第2版の理由：内容の変更"),
-        ("業務の登録", "第1版", "新規事業"),
-    ]
-    assert [event.actor_name for event in events] == ["公開 太郎"] * 3
-
-
 def migrated(department, **life):
     """A business of the old paper register."""
     values = {"name": "移した業務", "department": department}
@@ -256,7 +226,8 @@ def test_tells_what_came_in_from_the_paper_register_with_the_name_of_the_file(wa
         ward.department, changed_on=(date(2008, 4, 1),), abolished_on=date(2021, 4, 1), abolition_reason="事業の終了"
     )
     answer = ward.client("他課の担当").get(url(version))
-    assert [(event.subject, event.reason) for event in answer.context["page"].events] == [("第1版、第2版", "台帳.csv")]
+    (step,) = HistoryPage(ward.client("他課の担当"), url(version, "activity_history")).steps
+    assert "取込み すべての欄 理由：台帳.csv" in step
     assert "平成12年4月1日から平成20年3月31日まで" in answer.text
     mark = '<span class="chip" title="従来の台帳から移行した登録です">移行</span>'
     assert answer.content.decode().count(mark) == 3  # the heading, two versions
@@ -274,9 +245,12 @@ def test_tells_what_an_import_did_to_a_standing_business(ward):
         ActivityWriter().write(
             [Life(**days, **life, entry=Entry(first.activity, versions))], actor=SYSTEM, reason=f"{step}.csv"
         )
-    page = ward.client("担当").get(url(first)).context["page"]
-    assert [event.typed_reason for event in page.events] == ["2.csv", "1.csv", "0.csv", ""]
-    assert "廃止年月日" in [change.label for change in page.events[0].changes]
+    steps = ward.client("担当").get(url(first, "activity_history")).context["history"].steps
+    assert [(step.reason, step.fields) for step in steps[:3]] == [
+        ("2.csv", ["廃止年月日"]),
+        ("1.csv", ["記録の媒体", "変更年月日"]),
+        ("0.csv", ["記録の媒体"]),
+    ]
 
 
 def test_what_was_registered_here_bears_no_mark_of_the_paper_register(changed, ward):

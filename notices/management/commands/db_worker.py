@@ -3,7 +3,7 @@
 import logging
 import signal
 from collections.abc import Iterator
-from contextlib import ExitStack, contextmanager
+from contextlib import ExitStack, contextmanager, nullcontext
 from functools import partial
 from typing import Any
 
@@ -21,7 +21,7 @@ from common import newer, shutdown
 from history import keys
 from notices import hourly, housekeeping, jobs, nightly, queue
 from notices.life import signs
-from notices.workers import queues
+from notices.workers import queues, ticker
 from notices.workers.keeper import Keeper
 
 REFUSED = 3  # the exit status with which the server refuses, too
@@ -54,6 +54,8 @@ class Command(db_worker.Command):
                     keeper = Keeper(partial(self._serve_reserved, name, options))
                     keeper.start()
                     running.callback(keeper.stop)
+            elif options["queue_name"] == "*" and not options["batch"]:
+                running.enter_context(ticker.running())
             signal.signal(signal.SIGTERM, shutdown.stop)  # until the library's worker listens itself
             running.enter_context(signs().of_worker())
             housekeeping.tidy(timezone.now())
@@ -70,7 +72,9 @@ class Command(db_worker.Command):
         while True:
             try:
                 jobs.note_interrupted()
-                super().handle(**options | own)
+                # The mail's process has time for it, and runs no job that forks.
+                with ticker.running() if name == queues.MAIL else nullcontext():
+                    super().handle(**options | own)
                 return
             except OperationalError as error:
                 # An import holds SQLite's lock for longer than a connection waits, which the library does not expect.

@@ -1,4 +1,4 @@
-"""記録票のページ: one record with its sheet, its history, and its PDF."""
+"""記録票のページ: one record with its sheet and its PDF."""
 
 from collections.abc import Sequence
 from copy import copy
@@ -11,6 +11,7 @@ from django.shortcuts import render
 from django.urls import reverse
 from django.utils import timezone
 
+from history import changes
 from history.conflicts import Difference
 from history.errors import StaleEdit
 from history.stories import Story
@@ -56,7 +57,7 @@ def view_record(request: HttpRequest, kind: RecordKind, pk: int) -> HttpResponse
     record = versions[pk]
     marks = request.GET.get("changes") == "1"
     history = Story(versions.values())
-    entries = history.writes_of(record)
+    entries = changes.entries([record])
     actions = [*actions_of(timeline_of(record)), "correct_record", "complete_record", "supervision", "record_contract"]
     allowed = rules.allowed(request.user, [*actions, "confirm_data_categories", *reversals.actions_of(record)], record)
     if record.is_superseded:
@@ -87,7 +88,7 @@ def view_record(request: HttpRequest, kind: RecordKind, pk: int) -> HttpResponse
         "remarks": remarks(record),
         "conditions": [(*one, rules.may_on(request.user, "view_proposal", one[0])) for one in conditions_on(record)],
         "mentions": mentions.shown_on_record(request.user, record),
-        "story": history,
+        "chapters": history.numbered,
         "errata": errata(entries, kind.box_labels),
         "late": late_filing(record.proposal, [record]),
         "name_changes": name_changes(record),
@@ -100,7 +101,6 @@ def view_record(request: HttpRequest, kind: RecordKind, pk: int) -> HttpResponse
         "missing": missing,
         "to_complete": to_complete,
         "may_supervise": record.valid_from is not None and is_supervised(record) and "supervision" in allowed,
-        "trail": (record._meta.label_lower, record.pk),
         "may_open_proposal": any(one.may_open_proposal for one in history.versions if one == record),
     }
     return render(request, "records/record.html", context)

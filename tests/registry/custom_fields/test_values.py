@@ -21,6 +21,7 @@ from registry import corrections, services
 from registry.coming import merge_notes
 from registry.procedure import filings
 from registry.procedure.steps import Incomplete
+from tests.audits.sheet_history.pages import HistoryPage
 from tests.ending import end_transaction
 from tests.file_register import factories as files
 from tests.organization.factories import person
@@ -121,9 +122,8 @@ def test_changes_and_corrections_merge_field_by_field(kind, office):
     ]
     then = html.fromstring(office.get(filings.page_of(first), {"as_of": later}).text)
     assert then.xpath("normalize-space(//dt[.='保存期間（庁内用）']/following-sibling::dd)") == "10年"
-    story = office.get(reverse(f"{kind.route}_history", args=[getattr(first, kind.register).pk])).context["story"]
-    written = {(line.label, line.before, line.after) for write in story.writes for line in write.changes}
-    assert {("保存期間", "5年", "10年"), ("根拠法令", "誤記条例", "見本条例")} <= written
+    history = HistoryPage(office, reverse(f"{kind.route}_history", args=[getattr(first, kind.register).pk])).on(later)
+    assert (history.cell(single.name).added, history.cell(text.name).added) == (["10年"], ["見本"])
 
 
 def test_a_value_that_changed_under_the_reviewer_is_named(kind, office):

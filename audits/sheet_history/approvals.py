@@ -1,0 +1,74 @@
+"""The approvals that the trail holds: on the version itself, or on the request that rewrote it."""
+
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
+from datetime import datetime
+
+from audits.sheet_history.writes import Write
+from organization import paper_approvals
+from registry.coming import LATE_ACTIONS
+
+RENEWALS = ("approve_renewal", "submit_renewal")
+_PLAN_ACCEPTANCES = ("accept_plan_change", *LATE_ACTIONS)
+_OWN_WORK = ("submit_proposal", "submit_renewal")
+
+
+@dataclass(frozen=True)
+class Approval:
+    words: str
+    when: datetime | None = None  # the words of a 決裁 on paper name its day
+
+
+@dataclass(frozen=True)
+class Request:
+    """A 年度更新 or a 予定の変更. It is approved as a whole, and then writes versions under one of `actions`."""
+
+    carried_out: Write
+    actions: Sequence[str]
+    approval: Approval | None
+    author: Write | None
+
+
+def approval_in(write: Write) -> Approval | None:
+    """Return the approval that a step of the procedure gave."""
+    is_approval = write.action.startswith("approve_") or write.action in _OWN_WORK
+    may_name_paper = is_approval or write.action.startswith(("register_", "accept_plan_"))
+    if may_name_paper and paper_approvals.SKIPPED in write.reason:
+        return Approval(write.reason)
+    if write.action in _OWN_WORK:
+        return Approval(f"{write.person}（自己承認）", write.when)
+    return Approval(str(write.person), write.when) if is_approval else None
+
+
+def renewal_requests(writes: Sequence[Write]) -> Iterator[Request]:
+    """Read the writes of a contract's lines and of their batches."""
+    authors: dict[int, Write] = {}
+    for write in writes:
+        batch = getattr(write.row, "batch_id", None)
+        if batch and write.action == "renew_contracts":
+            authors[batch] = write
+        elif not batch and write.action in RENEWALS:
+            yield Request(write, RENEWALS, approval_in(write), authors.get(write.row.pk))
+
+
+def plan_requests(writes: Sequence[Write]) -> Iterator[Request]:
+    """Read the writes of an entry's 予定の変更."""
+    authors: dict[int, Write] = {}
+    approvals: dict[int, Approval] = {}
+    for write in writes:
+        author = authors.setdefault(write.row.pk, write)
+        if approval := approval_in(write):
+            approvals[write.row.pk] = approval
+        if write.action == "accept_plan_change":
+            yield Request(write, _PLAN_ACCEPTANCES, approvals.get(write.row.pk), author)
+
+
+def request_behind(write: Write, requests: Sequence[Request]) -> Request | None:
+    found = [
+        request
+        for request in requests
+        if write.action in request.actions
+        and write.person.pk == request.carried_out.person.pk
+        and write.request_id == request.carried_out.request_id
+    ]
+    return min(found, key=lambda request: abs(request.carried_out.when - write.when), default=None)

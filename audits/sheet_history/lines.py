@@ -1,0 +1,89 @@
+"""What the templates of the history show."""
+
+from dataclasses import dataclass, field
+from datetime import datetime
+
+from audits.sheet_history.approvals import Approval
+from audits.sheet_history.words import Piece, changed_words
+from audits.sheet_history.writes import Person, Write
+from web.sheet_margins import Cell
+
+
+@dataclass(frozen=True)
+class Credit:
+    step: str
+    when: datetime
+    person: Person
+    is_original: bool = False
+
+
+@dataclass(frozen=True)
+class MarginLine:
+    """A cell, or a field that the sheet does not print. Without a credit, `remark` says why."""
+
+    key: str
+    label: str
+    text: str
+    cell: Cell | None
+    credit: Credit | None
+    remark: str = ""
+
+    @property
+    def is_changed(self) -> bool:
+        return self.credit is not None and not self.credit.is_original
+
+
+@dataclass(frozen=True)
+class FieldChange:
+    label: str  # empty where the panel's heading says it
+    before: str
+    after: str
+
+    @property
+    def pieces(self) -> list[Piece]:
+        return changed_words(self.before, self.after)
+
+
+@dataclass(frozen=True)
+class ChangeLine:
+    """The changes of one step that share a reason and an approval."""
+
+    credit: Credit
+    reason: str
+    approval: Approval | None
+    author: Write | None  # of the request that the step carried out
+    changes: list[FieldChange] = field(default_factory=list)
+    is_of_fields: bool = True
+
+
+@dataclass(frozen=True)
+class Panel:
+    title: str
+    lines: list[ChangeLine]  # newest first
+    original: list[ChangeLine]
+    remark: str = ""
+
+
+@dataclass(frozen=True)
+class StepLine:
+    key: str
+    credit: Credit
+    fields: list[str]  # empty for a step of the procedure
+    reason: str
+    state: str  # why its changes are on no sheet in force
+
+
+@dataclass(frozen=True)
+class StepGroup:
+    """One step that changed something, or a run of those that did not. Newest first."""
+
+    lines: list[StepLine]
+
+    @property
+    def is_folded(self) -> bool:
+        return not self.lines[0].fields
+
+    @property
+    def span(self) -> str:
+        newest = self.lines[0].credit.step
+        return f"{self.lines[-1].credit.step}から{newest}まで" if len(self.lines) > 1 else newest

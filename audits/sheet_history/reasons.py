@@ -1,0 +1,49 @@
+"""Why a field was edited: the reviewer's comment, the reason typed with the step, or that of its filing."""
+
+from collections.abc import Sequence
+
+from audits.sheet_history.fields import TracedField
+from audits.sheet_history.registers.base import Comment, Entry, Version
+from audits.sheet_history.replay import Replay
+from audits.sheet_history.steps import Edit
+from audits.sheet_history.writes import Write
+
+
+class Reasons:
+    def __init__(self, entry: Entry[Version], replay: Replay, fields: Sequence[TracedField]) -> None:
+        self._replay = replay
+        self._comments = entry.comments()
+        self._cells = {field.name: field.cell for field in fields}
+        self._of_filings = {version.pk: entry.filing_reason(version) for version in entry.versions}
+
+    def of(self, edit: Edit) -> str:
+        """Return an empty text where none was recorded."""
+        step = edit.step
+        if step.phase is None:
+            return step.reason
+        if step.returned and (asked := self._asked_for(edit, step.returned)):
+            return asked
+        if step.returned and self._replay.versions[edit.version].base is None:
+            return step.reason
+        return self._replay.versions[edit.version].reason or self._of_filings[edit.version]
+
+    def _asked_for(self, edit: Edit, returned: Write) -> str:
+        comments = [comment for comment in self._comments if self._return_of(comment) is returned]
+        if not comments:
+            return f"差戻しの理由「{returned.reason}」"
+        return "\n".join(_quoted(comment) for comment in comments if self._is_about(comment, edit.field))
+
+    def _return_of(self, comment: Comment) -> Write | None:
+        returns = [step.returned for step in self._replay.steps if step.returned and step.version == comment.version]
+        if comment.written.action.startswith("return_"):  # an activity's or a file's is stored just after its return
+            return next((write for write in reversed(returns) if write.when <= comment.written.when), None)
+        return next((write for write in returns if write.when >= comment.written.when), None)
+
+    def _is_about(self, comment: Comment, field: TracedField) -> bool:
+        if comment.place == field.name:
+            return True
+        return bool(field.cell) and self._cells.get(comment.place, comment.place) == field.cell
+
+
+def _quoted(comment: Comment) -> str:
+    return f"{comment.written.person}のコメント「{comment.text}」"

@@ -1,0 +1,82 @@
+"""業務登録."""
+
+from datetime import date
+
+from django.db.models import QuerySet
+
+from audits.sheet_history.fields import Snapshot, TracedField, plain
+from audits.sheet_history.registers.filed_entries import FiledEntry, custom_fields, declared_columns
+from common.business_number import BusinessNumberError, parse
+from common.wareki import format_date
+from registry import sheets
+from registry.models import Activity, ActivityScan, ActivityTransfer, ActivityVersion, CollectingForm
+from registry.sheet_fields import ACTIVITY_FIELDS
+
+
+class ActivityEntry(FiledEntry[ActivityVersion]):
+    sheet_code = sheets.CODE
+    register_name = "業務登録"
+    list_page = "activity_list"
+    content_page = "view_activity"
+    comment_column = "activity_version"
+
+    def histories(self) -> list[QuerySet]:
+        return [
+            ActivityVersion.history.filter(activity=self.pk),
+            Activity.history.filter(id=self.pk),
+            CollectingForm.history.filter(version__activity=self.pk),
+            ActivityTransfer.history.filter(activity=self.pk),
+            ActivityScan.history.filter(version__activity=self.pk),
+        ]
+
+    def fields(self, shown: ActivityVersion) -> list[TracedField]:
+        as_stored = [field for field in ACTIVITY_FIELDS if field.name not in ("number_as_printed", "registered_on")]
+        return [
+            TracedField("number_as_printed", "業務登録番号", "number", _number),
+            *declared_columns(ActivityVersion, as_stored),
+            TracedField("collecting_forms", "帳票", "forms", _forms),
+            TracedField("purpose_notices", "利用目的の明示", "", _purpose_notices),
+            TracedField("registered_on", "登録年月日", "registered_on", _registered_on),
+            TracedField("changed_on", "変更年月日", "changed_on", _changed_on, starts_blank=True),
+            *custom_fields(ActivityVersion),
+        ]
+
+
+def _number(snapshot: Snapshot) -> str:
+    for activity in snapshot.rows_of(Activity):
+        if activity.number:
+            return activity.number
+    typed: str = snapshot.version.serializable_value("number_as_printed")
+    try:
+        return parse(typed).number
+    except BusinessNumberError:
+        return typed
+
+
+def _forms_in_use(snapshot: Snapshot) -> list[CollectingForm]:
+    forms = sorted(snapshot.rows_of(CollectingForm), key=lambda form: (form.position, form.pk))
+    return [form for form in forms if form.version_id == snapshot.version.pk and not form.is_removed]
+
+
+def _forms(snapshot: Snapshot) -> str:
+    return plain("\n".join(form.line for form in _forms_in_use(snapshot)))
+
+
+def _purpose_notices(snapshot: Snapshot) -> str:
+    return plain("\n".join(form.notice_line for form in _forms_in_use(snapshot) if any(form.notice)))
+
+
+def _first_registered_on(snapshot: Snapshot) -> date | None:
+    registered = [version for version in snapshot.rows_of(ActivityVersion) if version.valid_from]
+    return next((version.registered_on for version in registered if version.replaces_id is None), None)
+
+
+def _registered_on(snapshot: Snapshot) -> str:
+    day = _first_registered_on(snapshot)
+    return format_date(day) if day else ""
+
+
+def _changed_on(snapshot: Snapshot) -> str:
+    version = next(row for row in snapshot.rows_of(ActivityVersion) if row == snapshot.version)
+    version.first_registered_on = _first_registered_on(snapshot)
+    return format_date(version.changed_on) if version.changed_on else ""

@@ -1,0 +1,83 @@
+"""What the history needs to know of an entry."""
+
+from abc import ABC, abstractmethod
+from collections.abc import Sequence
+from dataclasses import dataclass
+from datetime import date
+from typing import Generic, TypeVar
+
+from django.db.models import QuerySet
+
+from audits.sheet_history.approvals import Request, plan_requests
+from audits.sheet_history.fields import TracedField
+from audits.sheet_history.writes import Write, read_writes
+from history.versions import VersionModel
+from registry.coming import timeline_of
+from registry.models import PlanChange
+from web.sheet_margins import SheetCells
+
+Version = TypeVar("Version", bound=VersionModel)
+
+
+@dataclass(frozen=True)
+class PageLink:
+    words: str
+    url: str
+
+
+@dataclass(frozen=True)
+class Comment:
+    """A reviewer's comment that went back with a return."""
+
+    version: int
+    place: str  # a field's name or a cell's key
+    text: str
+    written: Write
+
+
+class Entry(ABC, Generic[Version]):
+    """`versions` are those that the reader may see."""
+
+    sheet_code: str
+    register_name: str
+    list_page: str
+
+    def __init__(self, versions: Sequence[Version]) -> None:
+        self.versions = sorted(versions, key=lambda version: (version.valid_from or date.max, version.pk))
+
+    @abstractmethod
+    def histories(self) -> list[QuerySet]:
+        """Return the history of all its rows, that of the versions first."""
+
+    @abstractmethod
+    def fields(self, shown: Version) -> list[TracedField]:
+        """Return its fields, with the cells that they have on the sheet of `shown`."""
+
+    @abstractmethod
+    def content_url(self, version: Version) -> str:
+        """Return the URL of 記録の内容."""
+
+    @abstractmethod
+    def sheet(self, version: Version, today: date) -> SheetCells | None:
+        """Return None for a version that is older than the form. Raises NoLayout."""
+
+    @abstractmethod
+    def comments(self) -> list[Comment]:
+        """Return those that the reader may see."""
+
+    def title(self, version: Version) -> str:
+        return str(version)
+
+    def requests(self) -> list[Request]:
+        key = timeline_of(self.versions[0]).key(self.versions[0])
+        return list(plan_requests(read_writes(PlanChange.history.filter(members__icontains=f'"{key}'))))
+
+    def proposal(self, version: Version) -> PageLink | None:
+        return None
+
+    def filing_reason(self, version: Version) -> str:
+        return ""
+
+    def may_read_filing(self, version: Version) -> bool:
+        """Return whether the reader may see the requests behind a version."""
+        return True

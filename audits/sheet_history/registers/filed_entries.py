@@ -1,0 +1,77 @@
+"""What activities and files have in common."""
+
+from collections.abc import Iterator, Sequence
+from datetime import date
+from functools import partial
+from typing import TypeVar
+
+from django.db.models import Model
+from django.urls import reverse
+from django.utils import timezone
+
+from audits.sheet_history.fields import Snapshot, TracedField, column, plain
+from audits.sheet_history.registers.base import Comment, Entry
+from audits.sheet_history.writes import read_writes
+from file_register.models import CellComment
+from organization import rules
+from organization.models import User
+from printing import sheets
+from registry.models import CustomField, FiledVersion
+from registry.models.custom_fields import defined_fields
+from registry.sheet_fields import EntryField
+from web.sheet_margins import SheetCells, read_sheet
+
+Filed = TypeVar("Filed", bound=FiledVersion)
+_OF_EACH_VERSION = ("starts_on", "abolished_on", "has_my_number")
+
+
+class FiledEntry(Entry[Filed]):
+    content_page: str
+    comment_column: str
+
+    def __init__(self, pk: int, versions: Sequence[Filed], reader: User) -> None:
+        super().__init__(versions)
+        self.pk = pk
+        self._reader = reader
+
+    def content_url(self, version: Filed) -> str:
+        url = reverse(self.content_page, args=[self.pk])
+        if version.valid_from and not version.in_force(timezone.localdate()):
+            return f"{url}?as_of={version.valid_from}"
+        return url
+
+    def sheet(self, version: Filed, today: date) -> SheetCells | None:
+        sheet = sheets.get(self.sheet_code)
+        printable = sheet.queryset().filter(pk=version.pk).first()
+        if printable is None:
+            return None
+        if sheet.complete:
+            sheet.complete([printable], today)
+        return read_sheet(self.sheet_code, printable)
+
+    def comments(self) -> list[Comment]:
+        versions = type(self.versions[0]).objects.filter(pk__in=[version.pk for version in self.versions])
+        readable = rules.permitted(versions, self._reader, "read_cell_comments")
+        sent = CellComment.history.filter(**{f"{self.comment_column}__in": readable}, action__startswith="return_")
+        return [
+            Comment(write.row.serializable_value(self.comment_column), write.row.cell, write.row.text, write)
+            for write in read_writes(sent)
+            if isinstance(write.row, CellComment)
+        ]
+
+
+def declared_columns(model: type[Model], declared: Sequence[EntryField]) -> Iterator[TracedField]:
+    """Yield those of an activity's or a file's fields that are columns of its version."""
+    columns = {field.name for field in model._meta.concrete_fields}
+    for field in declared:
+        if field.name in columns:
+            yield column(model, field.name, field.cell, starts_blank=field.name in _OF_EACH_VERSION)
+
+
+def custom_fields(model: type[FiledVersion]) -> Iterator[TracedField]:
+    for field in defined_fields(model.REGISTER):
+        yield TracedField(field.name, field.label, field.name, partial(_custom_text, field))
+
+
+def _custom_text(field: CustomField, snapshot: Snapshot) -> str:
+    return plain(field.text_in(snapshot.version.serializable_value("custom_values")))

@@ -1,0 +1,112 @@
+"""The four 記録票."""
+
+from collections.abc import Iterator, Sequence
+from datetime import date
+from functools import partial
+
+from django.db.models import QuerySet
+from django.urls import reverse
+
+from audits.sheet_history.approvals import Request, renewal_requests
+from audits.sheet_history.fields import Snapshot, TracedField, column
+from audits.sheet_history.registers.base import Comment, Entry, PageLink
+from audits.sheet_history.writes import Write, read_writes
+from records.interview import script, stored
+from records.models import CommentState, PeriodEnd, RecordVersion, RenewalBatch, RenewalLine, ReviewComment
+from records.sheets.kinds import LINKAGE, OUTSOURCING, RecordKind
+from web.sheet_margins import SheetCells, read_sheet
+
+# The cell that prints the council's decision, where that is not 根拠.
+_DECISION_CELLS = {LINKAGE.code: "linked_on", OUTSOURCING.code: "council_date"}
+# A change begins without the last one's day, and a renewal without the last contract's number and signature.
+_OF_EACH_VERSION = ("changed_on", "contract_number", "clauses_signed_on")
+
+
+class RecordEntry(Entry[RecordVersion]):
+    """The versions come from `records.register.stories.visible_versions`."""
+
+    def __init__(self, kind: RecordKind, versions: Sequence[RecordVersion]) -> None:
+        super().__init__(versions)
+        self.kind = kind
+        self.sheet_code = kind.sheet_code
+        self.register_name = kind.label
+        self.list_page = kind.list_page
+        self._column = str(kind.model._meta.model_name)
+        self._of_own_filings = {f"{self._column}__in": [row.pk for row in versions if self.may_read_filing(row)]}
+
+    def histories(self) -> list[QuerySet]:
+        identity = self.versions[0].serializable_value(self.kind.identity)
+        return [
+            self.kind.model.history.filter(**{self.kind.identity: identity}),
+            PeriodEnd.history.filter(**self._of_own_filings, history_user_id__isnull=False),
+        ]
+
+    def fields(self, shown: RecordVersion) -> list[TracedField]:
+        return [*self._typed_fields(), *self._answers(), *self._procedure_fields()]
+
+    def _typed_fields(self) -> Iterator[TracedField]:
+        kind = self.kind
+        for field in kind.fields:
+            if field.question or field.cell:
+                starts_blank = field.name in (*kind.not_copied, *_OF_EACH_VERSION)
+                yield column(kind.model, field.name, field.cell, kind.label_of(field.name), starts_blank=starts_blank)
+
+    def _answers(self) -> Iterator[TracedField]:
+        for page in script.pages()[self.kind.code]:
+            for question in page.questions:
+                if question.choices:
+                    read = partial(_answer_text, question)
+                    yield TracedField(
+                        f"answer_{question.key}", question.label, question.cell, read, question.per_filing
+                    )
+
+    def _procedure_fields(self) -> Iterator[TracedField]:
+        cells = dict.fromkeys(["council_date", "consultation_number"], _DECISION_CELLS.get(self.kind.code, "grounds"))
+        cells |= dict.fromkeys(self.kind.change_bracket or (), "changed_on")
+        cells |= dict.fromkeys(["transferred_to", "ends_on", "end_reason"], "")
+        for name, cell in cells.items():
+            if name not in self.kind.editable:
+                yield column(self.kind.model, name, cell, starts_blank=True)
+
+    def content_url(self, version: RecordVersion) -> str:
+        return version.get_absolute_url()
+
+    def title(self, version: RecordVersion) -> str:
+        return version.shown_title
+
+    def sheet(self, version: RecordVersion, today: date) -> SheetCells:
+        return read_sheet(self.sheet_code, version)
+
+    def requests(self) -> list[Request]:
+        requests = super().requests()
+        if self.kind is OUTSOURCING:
+            lines = RenewalLine.history.filter(record__in=[version.pk for version in self.versions])
+            requests += renewal_requests(read_writes(lines, RenewalBatch.history.filter(id__in=lines.values("batch"))))
+        return requests
+
+    def comments(self) -> list[Comment]:
+        first_writes: dict[int, Write] = {}
+        sent: dict[int, Comment] = {}
+        for write in read_writes(ReviewComment.history.filter(**self._of_own_filings)):
+            row = write.row
+            written = first_writes.setdefault(row.pk, write)
+            if isinstance(row, ReviewComment) and row.state == CommentState.OPEN:
+                sent[row.pk] = Comment(row.serializable_value(self._column), row.field, row.text, written)
+        return list(sent.values())
+
+    def proposal(self, version: RecordVersion) -> PageLink | None:
+        if self.may_read_filing(version):
+            return PageLink(version.proposal.title, reverse("view_proposal", args=[version.proposal_id]))
+        return None
+
+    def filing_reason(self, version: RecordVersion) -> str:
+        return version.proposal.filing_reason if self.may_read_filing(version) else ""
+
+    def may_read_filing(self, version: RecordVersion) -> bool:
+        return bool(getattr(version, "may_open_proposal", False))
+
+
+def _answer_text(question: script.Question, snapshot: Snapshot) -> str:
+    answer = stored.read(snapshot.version.serializable_value("answers")).get(question.key, [])
+    chosen = [code for code in question.choices if code in answer]
+    return stored.words(question.key, chosen + [code for code in answer if code not in chosen])

@@ -1,0 +1,43 @@
+"""What the last verification of the trail says about one entry."""
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+from datetime import date
+
+from django.db.models import Q
+from django.utils import timezone
+
+from audits.models import TrailCheck
+from audits.sheet_history.writes import Write
+from common.wareki import format_date
+from history.links import Link
+
+
+@dataclass(frozen=True)
+class Verdict:
+    words: str
+    tone: str = ""
+    icon: str = "dash"
+
+
+def verdict_on(writes: Sequence[Write], today: date) -> Verdict:
+    """It is green only if the verification has read the last of `writes`."""
+    check = TrailCheck.objects.last()
+    if check is None:
+        return Verdict("未検証")
+    begun = timezone.localtime(check.begun_at)
+    day = "本日" if begun.date() == today else f"{format_date(begun.date(), 'short')} "
+    words = f"{day}{begun.hour}時{begun.minute:02}分の検証：{check}"
+    if check.fault_count:
+        return Verdict(words, "err", "alert")
+    if not _covers(check, writes):
+        return Verdict("最後の変更は未検証")
+    return Verdict(words, "ok", "shield")
+
+
+def _covers(check: TrailCheck, writes: Sequence[Write]) -> bool:
+    last_rows = {write.table: write.number for write in writes}
+    their_links = Q(pk=None)
+    for table, row in last_rows.items():
+        their_links |= Q(table=table, row=row)
+    return bool(writes) and Link.objects.filter(their_links, sequence__lte=check.links).count() == len(last_rows)

@@ -1,0 +1,170 @@
+"""The margin of an activity and of a file names the person and the step behind each cell."""
+
+from datetime import date
+from types import SimpleNamespace
+
+import pytest
+from django.utils import timezone
+
+from exchange.lives import Entry, Life
+from file_register import services as files
+from file_register.interview.comment_services import return_filing
+from file_register.migrating import FileWriter
+from file_register.services.corrections import correct_personal_file
+from history.writing import SYSTEM
+from registry import corrections
+from registry import services as activities
+from registry.collecting import FormEntry, edit_collecting_forms
+from registry.coming import timeline_of
+from registry.copies import queries
+from registry.copies.services import undo_entry_update, update_entries
+from registry.migrating import ActivityWriter
+from registry.procedure import filings
+from registry.transfers.services import transfer_activity
+from tests.audits.sheet_history.pages import history_of
+from tests.file_register.factories import changed_file, policy, registered_file
+from tests.registry.custom_fields.factories import custom_field
+from tests.registry.factories import activity_draft, registered_activity
+
+CREATED = ("作成", "システム")
+CHANGED = ("第2版の編集", "起案者")
+APRIL = date(2025, 4, 1)
+
+
+@pytest.fixture(autouse=True)
+def in_april(travel):
+    travel(APRIL)
+
+
+def approved(ward, draft):
+    return filings.approve(filings.submit(draft, actor=ward.clerk, to="awaiting_head"), actor=ward.head)
+
+
+def present(version):
+    return timeline_of(version).versions(version).as_of(timezone.localdate()).get()
+
+
+def credits(ward, version, *keys):
+    page = history_of(present(version), ward.auditor)
+    return [page.credit(key) for key in keys]
+
+
+def update_all(ward):
+    today = timezone.localdate()
+    ((cause, entries),) = queries.waiting(today).items()
+    chosen = [entry.key for entry in entries]
+    return update_entries(cause=cause.key, chosen=chosen, on=today, reason="名称の変更", actor=ward.office)
+
+
+def import_over(ward, writer, identity, **values):
+    versions = list(identity.versions.filter(status="registered").order_by("valid_from"))
+    life = Life(values, versions[0].registered_on, versions[0].valid_from, entry=Entry(identity, versions))
+    writer.write([life], actor=ward.office, reason="台帳.csv")
+
+
+def test_each_cell_of_an_activity(ward, travel):
+    own = custom_field("activity")
+    first = registered_activity(ward.department)
+    draft = activities.revise_activity(first, reason="法改正のため", actor=ward.clerk)
+    values = dict.fromkeys(["name", "purpose", "subjects", "items", "collection_note", "media", own.name], "別の記載")
+    values |= {"number_as_printed": "9004-07", "responsible": "収納課長", "persons": "50人", "item_kinds": ["health"]}
+    values |= {"has_sensitive": True, "has_deceased": False, "started_on": "H13.4.1"}
+    draft = activities.edit_activity(draft, values=values, lock=draft.lock, actor=ward.clerk)
+    edit_collecting_forms(draft, entries=[FormEntry("申請書")], lock=draft.lock, actor=ward.clerk)
+    second = activities.register_activity(approved(ward, draft), on=APRIL, actor=ward.office)
+    page = history_of(second, ward.auditor)
+    assert own.name in page.printed
+    others = {key: page.margin[key] for key in page.printed if page.credit(key) != CHANGED}
+    assert {key: line for key, line in others.items() if "自動表示" not in line} == {
+        "department": "作成 R7.4.1 システム",
+        "registered_on": "登録 R7.4.1 システム",
+        "changed_on": "登録 R7.4.1 情報公開課 審査者",
+        "abolished_on": "記入なし",
+    }
+    kinds = page.cell("item_kinds")
+    assert (kinds.removed, kinds.added) == (["戸籍等事項、生活状況"], ["心身健康"])
+    assert kinds.panel[0].endswith("理由 法改正のため 承認 収納課 承認者 R7.4.1")
+    assert page.cell("changed_on").panel[0].endswith("承認 記録なし")
+
+    travel(date(2025, 5, 1))
+    ward.department.store_as(SYSTEM, action="edit_organization", head_title="収納担当課長")
+    update = update_all(ward)
+    assert credits(ward, first, "responsible", "forms") == [("一括反映", "審査者"), CHANGED]
+    undo_entry_update(update, reason="誤り", actor=ward.office)
+    assert credits(ward, first, "responsible") == [CHANGED]
+    transfer_activity(present(first), department=ward.other, on=date(2025, 5, 1), reason="移管", actor=ward.office)
+    assert credits(ward, first, "department", "forms") == [("移管", "審査者"), CHANGED]
+    why = {"reason": "誤記のため", "actor": ward.office}
+    moved = corrections.correct_activity(present(first), values={own.name: "正"}, lock=present(first).lock, **why)
+    corrections.correct_collecting_forms(moved, entries=[FormEntry("届出書")], lock=present(first).lock, **why)
+    import_over(ward, ActivityWriter(), first.activity, media="電子")
+    activities.abolish_activity(present(first), on=date(2026, 4, 1), **why)
+    assert credits(ward, first, own.name, "forms", "media", "abolished_on") == [
+        (step, "審査者") for step in ["訂正", "訂正", "取込み", "業務の廃止"]
+    ]
+
+
+def test_each_cell_of_a_file(ward, travel):
+    own = [custom_field("file", is_public=True).name, custom_field("file", "保管場所").name]
+    activity = registered_activity(ward.department)
+    counter = policy(publishes_small=False, request_office="本庁舎")
+    first = registered_file(ward.department, activities=[activity.activity], kind="manual", has_manual_twin=None)
+    draft = files.revise_personal_file(first, reason="法改正のため", actor=ward.clerk)
+    texts = "name organ_name purpose items scope collection_method recipients special_procedure proposal_office"
+    texts += " anonymised_summary anonymised_office anonymised_period remarks"
+    values = dict.fromkeys([*texts.split(), *own], "別の記載")
+    values |= dict.fromkeys(["has_sensitive", "has_ordinance_sensitive", "has_manual_twin", "invites_proposals"], True)
+    values |= {"kind": "computer", "request_office": "本庁舎", "section_name": ward.department.full_name}
+    files.edit_personal_file(draft, values=values, lock=draft.lock, actor=ward.clerk)
+    second = files.register_personal_file(approved(ward, draft), on=APRIL, actor=ward.office)
+    page = history_of(second, ward.auditor)
+    assert {*own, "twin"} < set(page.printed)
+    assert {key: page.credit(key) for key in page.printed} == dict.fromkeys(page.printed, CHANGED)
+    assert page.credit("activities") == page.credit("held_from") == CREATED
+
+    travel(date(2025, 5, 1))
+    correct_personal_file(second, values={"scope": "正"}, lock=second.lock, reason="誤記のため", actor=ward.office)
+    counter.store_as(SYSTEM, action="edit_reference", request_office="西庁舎")
+    update_all(ward)
+    travel(date(2025, 6, 1))
+    transfer_activity(activity, department=ward.other, on=date(2025, 6, 1), reason="移管", actor=ward.office)
+    import_over(ward, FileWriter(), first.file, remarks="取り込んだ備考")
+    assert credits(ward, first, "scope", "request_office", "section_name", "remarks") == [
+        (step, "審査者") for step in ["訂正", "一括反映", "移管", "取込み"]
+    ]
+    assert credits(ward, first, "purpose", "activities") == [CHANGED, CREATED]
+
+
+def test_a_withheld_text_is_not_a_change_of_the_printed_cell(ward):
+    withheld = {"withheld_parts": ["items"], "published_items": "1氏名", "withholding_reason": "支障があるため"}
+    second = changed_file(registered_file(ward.department, **withheld), APRIL, items="1氏名、2内偵の結果")
+    page = history_of(second, ward.auditor).cell("items")
+    assert page.credit("items") == CREATED
+    assert "内偵" not in "".join(page.panel)
+    assert page.credit("internal_items") == ("第2版の編集", "システム")
+
+
+def test_a_merged_version_credits_both_authors_and_shows_nothing_of_a_hidden_one(ward):
+    first = registered_activity(ward.department)
+    for actor, day, field in [(ward.colleague, date(2025, 10, 1), "media"), (ward.clerk, date(2025, 6, 1), "purpose")]:
+        draft = activities.revise_activity(first, reason=f"{actor.name}の理由", actor=actor, starts_on=day)
+        activities.edit_activity(draft, values={field: "別の記載"}, lock=draft.lock, actor=actor)
+        activities.register_activity(approved(ward, draft), on=day, actor=ward.office)
+    page = history_of(first, ward.auditor).on("R7.10.1")
+    assert [page.credit(key) for key in ("purpose", "media", "name")] == [CHANGED, ("第3版の編集", "同僚"), CREATED]
+    assert "理由 同僚の理由 承認 収納課 承認者" in page.cell("media").panel[0]
+    outside = history_of(first, ward.stranger).on("R7.10.1").cell("media")
+    assert outside.margin["media"] == "閲覧できない版での記入"
+    assert "同僚" not in outside.text
+
+
+def test_a_correction_after_a_return_quotes_the_comment_to_those_who_could_read_it(ward):
+    draft = approved(ward, activity_draft(ward.department))
+    line = SimpleNamespace(version=draft, key="purpose", label="業務の目的", text=draft.purpose)
+    draft = return_filing(draft, reason="", comments=[(line, "対象も記載")], actor=ward.office)
+    activities.edit_activity(draft, values={"purpose": "改めた目的"}, lock=draft.lock, actor=ward.clerk)
+    version = activities.register_activity(approved(ward, draft), on=APRIL, actor=ward.office)
+    for reader in (ward.auditor, ward.clerk, ward.stranger):
+        page = history_of(version, reader).cell("purpose")
+        assert page.credit("purpose") == ("差戻し後の修正", "起案者")
+        assert ("審査者のコメント「対象も記載」" in page.panel[0]) == (reader != ward.stranger)

@@ -1,0 +1,19 @@
+import pytest
+
+from audits.sheet_history.words import changed_words
+
+MARKS = {"span": "{}", "ins": "[+{}]", "del": "[-{}]"}
+
+
+@pytest.mark.parametrize(
+    ("before", "after", "shown"),
+    [
+        ("機関への預金調査を行う。", "機関への財産調査を行う。", "機関への[-預金][+財産]調査を行う。"),
+        ("氏名、住所", "氏名、電話番号、住所", "氏名、[+電話番号、]住所"),
+        ("令和9年4月1日", "令和9年4月11日", "[-令和9年4月1日][+令和9年4月11日]"),
+        ("氏名", "", "[-氏名]"),
+        ("あ" * 40 + "。", "あ" * 40 + "。追記", "…" + "あ" * 11 + "。[+追記]"),
+    ],
+)
+def test_only_the_changed_words_are_marked(before, after, shown):
+    assert "".join(MARKS[piece.tag].format(piece.text) for piece in changed_words(before, after)) == shown

@@ -1,0 +1,26 @@
+"""The running worker indexes a change without a page or a chore asking for it."""
+
+import pytest
+from django.core.management import call_command
+from django_tasks_db.management.commands.db_worker import Worker
+
+from audits.models import IndexedChange
+from notices.workers import ticker
+from tests.organization.factories import DepartmentFactory
+from tests.waiting import eventually
+
+
+@pytest.mark.both_engines
+@pytest.mark.django_db(transaction=True)
+def test_a_change_reaches_the_global_history_while_a_long_job_runs(monkeypatch):
+    def long_job(worker):
+        DepartmentFactory(name="新しい課")
+        eventually(indexed.exists)
+
+    indexed = IndexedChange.objects.filter(subject__contains="新しい課")
+    assert ticker.INTERVAL <= 30
+    monkeypatch.setattr(ticker, "INTERVAL", 0.05)
+    monkeypatch.setattr(Worker, "run", long_job)
+    monkeypatch.setattr("signal.signal", lambda number, handler: None)  # the handlers stay pytest's
+    call_command("db_worker", max_tasks=1, reload=False)
+    assert indexed.exists()

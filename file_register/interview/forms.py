@@ -55,7 +55,7 @@ def answers_of(version: Version, names: Sequence[str]) -> dict[str, Any]:
         unsaid = "none" if version.is_searchable is False else ""
         own = {"keeping": keeping_of(files[0]) if files else unsaid}
     elif version.pk:
-        own = {"keeping": keeping_of(version), "persons": facts_of(version)["persons"]}
+        own = {"keeping": keeping_of(version), "persons": facts_of(version)["persons"] if "persons" in names else ""}
     else:
         own = {"keeping": "", "persons": ""}
     return {name: getattr(version, name) for name in names if hasattr(version, name)} | {

@@ -35,8 +35,8 @@ from web.paper_approvals import PaperApprovalForm
 
 
 def _fits_in_cell(editor: CellEditor) -> bool:
-    """One text does. Choices, and the items with their categories, get the question's own page."""
-    fields = [field for block in [*editor.blocks, *editor.categories] for field in block.all_fields]
+    """One text does. Choices get the question's own page."""
+    fields = [field for block in editor.blocks for field in block.all_fields]
     return len(fields) == 1 and fields[0].widget_type in ("text", "textarea")
 
 
@@ -118,7 +118,7 @@ class HandOnView(FilingView):
 
     def open_editors(self, sheet: AnswerSheet) -> None:
         for line in sheet.open_lines:
-            if line.question:
+            if line.question and "items" not in line.question.fields:  # which bring their categories
                 form = sheet.kind.form(instance=copy(sheet.version), auto_id=f"id_{line.key}_%s")
                 editor = CellEditor(form, sheet.version, line.question, self.user)
                 if _fits_in_cell(editor):

@@ -65,7 +65,7 @@ def reply_to_comment(proposal: Proposal, *, comment: int, reply: str, actor: Act
     proposal = locked(proposal, actor, "answer_comments")
     told = proposal.comments.filter(pk=comment, state__in=[CommentState.OPEN, CommentState.DONE]).first()
     if told is None:
-        raise DomainError("回答するコメントがありません。「回答の確認」で、コメントを選び直してください。")
+        raise DomainError("回答するコメントがありません。「回答の確認」で、コメントを確認してください。")
     if told.state == CommentState.DONE and told.reply == reply:
         return told
     if told.state == CommentState.DONE and told.reply:

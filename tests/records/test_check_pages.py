@@ -45,7 +45,7 @@ def test_a_warning_says_what_why_and_where(client, clerk, paper):
     assert "「バックアップされているデータは何万件くらいあるのでしょうか。」" in page.text
     assert f'href="{reverse("edit_paper", args=[paper.pk])}#id_text_outline"' in page.text
     record = paper.proposal.records()[0]
-    assert f'href="/records/linkage/{record.pk}/edit/#id_volume"' in page.text
+    assert f'href="/records/linkage/{record.pk}/cell/?field=volume&amp;check=K5"' in page.text
 
 
 @pytest.mark.parametrize(("kind", "code"), [(LINKAGE, "paper-linkage"), (OUTSOURCING, "paper-outsourcing")])
@@ -59,12 +59,12 @@ def test_the_links_lead_to_a_field_that_is_there(client, kind, code):
     paper = paper_draft(draft(kind, partner_name="未定"), code=code, texts=texts)
     client.force_login(person(Role.CLERK, paper.proposal.department))
     cards = page_of(client, paper.proposal).context["cards"]
-    links = {place.url for card in cards for place in card.places if "#" in place.url}
+    links = {place.url for card in cards for place in card.places if "#" in place.url or "/cell/" in place.url}
     assert {url.split("/")[1] for url in links} == {"papers", "records"}
     assert len(links) >= 6
     pages = {address: client.get(address).text for address in {url.split("#")[0] for url in links}}
-    for address, field in (url.split("#") for url in links):
-        assert f'id="{field}"' in pages[address]
+    for address, _, field in (url.partition("#") for url in links):
+        assert f'id="{field or "questions"}"' in pages[address]
 
 
 def test_an_answer_leads_back_to_its_warning_and_is_shown_with_name_and_day(client, clerk, paper):

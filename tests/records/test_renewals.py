@@ -35,6 +35,7 @@ from tests.organization.one_officer import choose_one_officer
 from tests.records.contracts import LAST, NEXT, TODAY, contract, marked, requested
 from tests.records.factories import section, token
 from tests.registry.factories import registered_activity
+from tests.seeds import seed_layouts
 from tests.wards import shared
 from tests.writes import nothing_written, refused, rolled_back
 
@@ -204,6 +205,7 @@ def test_the_others_become_proposals_or_run_out(ward):
 
 
 def test_a_contract_that_goes_on_with_one_more_item_takes_that_cell(client, ward):
+    seed_layouts(SYSTEM)
     renewals.approve_renewal(requested(ward.own, ward.clerk, {ward.third: "change"}), actor=ward.head)
     change = successor(ward.third)
     client.force_login(ward.clerk)

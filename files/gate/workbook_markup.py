@@ -44,7 +44,7 @@ class Markup:
 
     def check_words(self) -> None:
         """Report the stored words that no cell shows."""
-        shown = unquote("\n".join(self.shown)).lower()  # a cell may show a link's address
+        shown = "\n".join(self.shown.union(map(unquote, self.shown))).lower()  # a cell may show a link's address
         known = vocabulary.COMMON_WORDS.union(_WORD.findall(shown))
         for (place, subject), texts in self._stored.items():
             words = set(_WORD.findall("\n".join(texts).lower())) - known

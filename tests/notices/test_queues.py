@@ -2,11 +2,14 @@
 
 import os
 import signal
+import sqlite3
+from contextlib import closing
 from pathlib import Path
 
 import pytest
 from django.core import mail
 from django.core.management import call_command
+from django.db import connection
 from django_tasks_db.models import DBTaskResult
 
 from notices import housekeeping, jobs
@@ -68,3 +71,24 @@ def test_a_mail_that_an_earlier_release_queued_is_sent(worker):
 def test_the_prints_are_interactive_and_the_long_jobs_are_not():
     kinds = ["batch-print", "slow-request", "council-packet", "read-originals", "burn-copy", "disposal", "entry-update"]
     assert [kind for kind in kinds if jobs.is_interactive(Job(kind=kind))] == kinds[:3]
+
+
+@pytest.mark.only_on("sqlite")
+def test_the_main_worker_outlives_a_lock_that_outlasts_its_patience(kind, clerk, monkeypatch):
+    def serve():
+        connection.close()
+        connection.settings_dict["OPTIONS"]["timeout"] = 0.05  # in place of 30 seconds
+        call_command("db_worker", interval=0.05, startup_delay=False)
+
+    monkeypatch.setattr(housekeeping, "_more", [])
+    name = kind(lambda job, progress: None)
+    with forked(serve) as worker:
+        for _ in ("at its start", "while it waits for work"):
+            with closing(sqlite3.connect(connection.settings_dict["NAME"], isolation_level=None, uri=True)) as other:
+                other.execute("BEGIN IMMEDIATE")
+                worker.join(1)
+            assert worker.is_alive()
+            job = jobs.start(name, title="見本", owner=clerk)
+            eventually(DBTaskResult.objects.filter(args_kwargs__args=[job.pk]).exclude(status="READY").exists)
+        worker.terminate()
+        worker.join(30)

@@ -2,7 +2,7 @@
 
 import logging
 import signal
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from contextlib import ExitStack, contextmanager, nullcontext
 from functools import partial
 from typing import Any
@@ -44,7 +44,7 @@ class Command(db_worker.Command):
         if refusals := newer.refusals():
             raise CommandError(f"起動できません: {''.join(refusals)}", returncode=REFUSED)
         keys.require_fitting()
-        queue.recover_chores()
+        _despite_locks(queue.recover_chores)
         serves_all = options["queue_name"] in (queues.DEFAULT, "*") and not options["exclude_queues"]
         if queues.DEFAULT in options["queue_name"].split(","):  # which held all work in earlier releases
             options["queue_name"] = "*"
@@ -58,28 +58,39 @@ class Command(db_worker.Command):
                 running.enter_context(ticker.running())
             signal.signal(signal.SIGTERM, shutdown.stop)  # until the library's worker listens itself
             running.enter_context(signs().of_worker())
-            housekeeping.tidy(timezone.now())
-            if options["batch"]:
-                hourly.plan(timezone.now())
-            else:
-                nightly.plan(timezone.now())
-                hourly.plan_start(timezone.now())
-            super().handle(*args, **options)
+            _despite_locks(partial(_prepare, is_batch=options["batch"]))
+            _despite_locks(partial(super().handle, *args, **options))
 
     def _serve_reserved(self, name: str, options: dict[str, object]) -> None:
         """Serve one queue in a forked process, without the chores."""
         own = {"queue_name": name, "worker_id": f"{name}-{options['worker_id']}"[:64]}
-        while True:
-            try:
-                jobs.note_interrupted()
-                # The mail's process has time for it, and runs no job that forks.
-                with ticker.running() if name == queues.MAIL else nullcontext():
-                    super().handle(**options | own)
-                return
-            except OperationalError as error:
-                # An import holds SQLite's lock for longer than a connection waits, which the library does not expect.
-                if not is_locked_database_exception(error):
-                    raise
+        # The mail's process has time for it, and runs no job that forks.
+        with ticker.running() if name == queues.MAIL else nullcontext():
+            _despite_locks(partial(self._serve, options | own))
+
+    def _serve(self, options: dict[str, object]) -> None:
+        jobs.note_interrupted()  # also a job whose end a lock kept from being stored
+        super().handle(**options)
+
+
+def _prepare(*, is_batch: bool) -> None:
+    housekeeping.tidy(timezone.now())
+    if is_batch:
+        hourly.plan(timezone.now())
+    else:
+        nightly.plan(timezone.now())
+        hourly.plan_start(timezone.now())
+
+
+def _despite_locks(work: Callable[[], object]) -> None:
+    """An import holds SQLite's lock for longer than a connection waits, which the library does not expect."""
+    while True:
+        try:
+            work()
+            return
+        except OperationalError as error:
+            if not is_locked_database_exception(error):
+                raise
 
 
 @contextmanager

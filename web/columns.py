@@ -63,6 +63,8 @@ class Column:
     is_multiple  the expression is the text of a JSON list of `choices`; a row is found and counted under each
     is_counted_together  a row has one value of the expression, so 条件を追加 counts all such columns in one query
     expression_label  what conditions and counts call it, where they compare another value than the page shows
+    has_only_choices  no row has another value, so a condition that names one is not understood
+    former_names  returns what URLs called it before it was renamed
     group    its line in 条件を追加
     """
 
@@ -87,6 +89,8 @@ class Column:
     is_multiple: bool = False
     is_counted_together: bool = False
     expression_label: str = ""
+    has_only_choices: bool = False
+    former_names: Callable[[], list[str]] = list
 
     @property
     def condition_label(self) -> str:

@@ -24,6 +24,7 @@ from web.base import PageMixin
 from web.columns import Column, Kind, extra_column
 from web.facets import panels
 from web.facets.definitions import department_in
+from web.facets.former_names import with_present_names
 from web.facets.queries import ListQuery
 from web.filters import ChipFilter, Choices, Filter, LinkFilter, ParameterFilter, SearchFilter, SelectFilter, select_box
 
@@ -116,6 +117,8 @@ class ListView(PageMixin, generic.base.ContextMixin, generic.View):
         """What the query string asks of the columns of `get_rows`."""
         rows, columns = self.get_rows(), self.get_columns()
         every = [*columns, *self._department_columns(rows, columns)]
+        # In the request itself, because the page's links and its export read it too.
+        self.request.GET = with_present_names(self.request.GET, every)  # type: ignore[assignment]
         return ListQuery(self.request.GET, every, rows, self)
 
     @cached_property

@@ -69,6 +69,12 @@ class CustomFieldForm(forms.ModelForm):
                 help_text="新たに選択できなくなります。選択済みの値は残ります。",
             )
 
+    def clean_register(self) -> str:
+        register: str = self.cleaned_data["register"]
+        if not self.instance.pk:
+            services.check_room(register)
+        return register
+
     def clean_label(self) -> str:
         label: str = self.cleaned_data["label"]
         if register := self.cleaned_data.get("register"):

@@ -1,8 +1,8 @@
 """The custom fields as columns of a list, and in the Django admin."""
 
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from dataclasses import replace
-from functools import partial
+from functools import cache, partial
 from operator import attrgetter
 
 from django.db.models import Model, Q, QuerySet, TextField
@@ -10,6 +10,7 @@ from django.db.models.fields.json import KT
 from django.db.models.functions import Cast
 from django.db.models.lookups import Contains, IContains, In
 from django.http import HttpRequest
+from django.utils.text import smart_split, unescape_string_literal
 
 from organization.admin_base import text_cell
 from registry.custom_fields.values import fields_of
@@ -26,6 +27,7 @@ def with_custom_columns(columns: Sequence[Column], register: str, path: str = "c
     taken = {column.name for column in columns}
     # The choices are counted in the query that a standard column of both registers needs anyway.
     found = [replace(column, is_counted_together=column.expression == "has_sensitive") for column in columns]
+    past_labels = cache(lambda: list(CustomField.history.values_list("id", "label")))
     for field in defined_fields(register):
         label = field.label
         if label in taken:
@@ -38,11 +40,18 @@ def with_custom_columns(columns: Sequence[Column], register: str, path: str = "c
             choices=field.option_labels,
             is_multiple=field.kind == CustomField.Kind.MULTIPLE,
             is_counted_together=bool(field.options),
+            has_only_choices=bool(field.options),
+            former_names=partial(_former_names, field, past_labels),
             is_extra=True,
             group=GROUP,
         )
         found.append(column)
     return found
+
+
+def _former_names(field: CustomField, past_labels: Callable[[], list[tuple[int, str]]]) -> list[str]:
+    labels = [label for key, label in past_labels() if key == field.pk]
+    return [*labels, *(f"{label}（{GROUP}）" for label in labels)]
 
 
 def _text(field: CustomField, path: str, row: object) -> str:
@@ -66,10 +75,25 @@ class CustomFieldsAdmin(ListAdmin):
 
     def get_search_results(self, request: HttpRequest, queryset: QuerySet, search_term: str) -> tuple[QuerySet, bool]:
         found, has_duplicates = super().get_search_results(request, queryset, search_term)
-        if words := search_term.strip():
-            for field in defined_fields(self.model.REGISTER):
-                found |= queryset.filter(_containing(field, words))
-        return found, has_duplicates
+        fields = defined_fields(self.model.REGISTER)
+        if not (fields and search_term.strip()):
+            return found, has_duplicates
+        # As in Django's own search, each word may stand in another field.
+        every_word = Q()
+        for word in smart_split(search_term):
+            standard, _ = super().get_search_results(request, queryset, word)
+            anywhere = Q(pk__in=standard.values("pk"))
+            for field in fields:
+                anywhere |= _containing(field, _unquoted(word))
+            every_word &= anywhere
+        return found | queryset.filter(every_word), has_duplicates
+
+
+def _unquoted(word: str) -> str:
+    try:
+        return unescape_string_literal(word)
+    except ValueError:
+        return word
 
 
 def _containing(field: CustomField, words: str) -> Q:

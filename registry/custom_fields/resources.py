@@ -2,6 +2,8 @@
 
 from collections.abc import Iterable, Mapping, Sequence
 
+from django.utils import timezone
+
 from common.text import name_key
 from common.values import listed
 from exchange.cells import Choice, CustomChoices, Text, UnknownValueError, plain
@@ -20,10 +22,12 @@ class CustomColumn(Column):
     """It also reads the former labels of its field and its choices, so that an earlier export still fits."""
 
     def __init__(self, field: CustomField, former_states: Sequence[CustomField]) -> None:
-        notes = ["独自項目", "、".join(field.option_labels.values()), field.hint]
+        offered = [option["label"] for option in field.options if not option["is_retired"]]
+        notes = ["独自項目", "、".join(offered), field.hint]
         former_labels = [state.label for state in former_states]
         widget = _widget(field, former_states)
         super().__init__(field.name, field.label, widget, note="。".join(filter(None, notes)), also=former_labels)
+        self._field = field
 
     def save(self, instance: Draft, row: Mapping[str, object], is_m2m: bool = False, **kwargs: object) -> None:
         try:
@@ -33,6 +37,21 @@ class CustomColumn(Column):
             if isinstance(self.widget, CustomChoices):
                 advice += "複数に当たる場合は、「値の対応」で指定してください。"
             raise ValueError(f"{error}。{advice}") from error
+        self._refuse_retired(instance)
+
+    def _refuse_retired(self, draft: Draft) -> None:
+        """An entry keeps a retired choice that it has today, or in a version that is still to come."""
+        added = set(self._field.codes_in(draft.values)) - set(self._field.codes_in(draft.state))
+        versions = draft.standing.versions if draft.standing else []
+        for version in versions:
+            if version.valid_to and version.valid_to > timezone.localdate():
+                added -= set(self._field.codes_in(version.custom_values))
+        for option in self._field.options:
+            if option["is_retired"] and option["code"] in added:
+                raise ValueError(
+                    f"「{option['label']}」は、使用を終了した選択肢です。"
+                    "別の選択肢にするか、マスタ管理の「独自項目」で使用を再開してから、再確認してください。"
+                )
 
     def _keeps_standing(self, draft: Draft) -> bool:
         """A choice may be called 「－」, which the reader takes for an empty cell."""

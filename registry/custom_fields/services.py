@@ -16,6 +16,7 @@ from registry.models import CustomField
 from registry.models.custom_fields import LONGEST_LABEL, Option
 
 ACTION = "edit_reference"
+MOST_FIELDS = 150  # of a register: with its own columns, an export must stay within an import's MAX_COLUMNS
 MOST_OPTIONS = 100
 # By register, the versions that residents can read today. The app `public` fills it in.
 PUBLISHED_VERSIONS: dict[str, Callable[[], QuerySet]] = {}
@@ -38,6 +39,7 @@ def create_custom_field(
     rules.require_action(actor, ACTION)
     position = CustomField.objects.aggregate(last=Max("position", default=0))["last"] + 1
     field = CustomField(register=register, label=label, kind=kind, position=position, options=with_options([], choices))
+    check_room(register)
     check_label(label, register)
     check_options(field.options, kind)
     return field.store_as(actor, action=ACTION, reason=reason, **flags)
@@ -49,6 +51,15 @@ def with_options(options: Sequence[Option], labels: Iterable[str]) -> list[Optio
     for label in labels:
         found.append(Option(code=f"c{len(found) + 1}", label=label, is_retired=False))
     return found
+
+
+def check_room(register: str) -> None:
+    """Retired fields count, because they are exported too."""
+    if CustomField.objects.filter(register=register).count() >= MOST_FIELDS:
+        raise ValidationError(
+            f"独自項目は、使用を終了したものを含めて、台帳ごとに{MOST_FIELDS}個までです。"
+            "出力した表を取り込めなくなるためです。既存の項目にまとめてください。"
+        )
 
 
 def check_label(label: str, register: str, own_key: int | None = None) -> None:

@@ -109,6 +109,13 @@ def names_of(column: str) -> list[str]:
     return [f"{PREFIX}{column}{part}" for part in PARTS]
 
 
+def column_in(parameter: str) -> str:
+    """Return the name of the column whose condition the parameter is a part of."""
+    name = parameter.removeprefix(PREFIX)
+    column, dot, part = name.rpartition(".")
+    return column if dot + part in PARTS else name
+
+
 def read_condition(facet: Facet, query: QueryDict) -> Condition:
     """Raises Unreadable."""
     values, has, start, end, empty = ([one for one in query.getlist(n) if one] for n in names_of(facet.column.name))
@@ -121,9 +128,18 @@ def read_condition(facet: Facet, query: QueryDict) -> Condition:
     lowest, highest = (_limit(facet, texts[-1], at) if texts else None for at, texts in enumerate((start, end)))
     if lowest is not None and highest is not None and highest < lowest:
         raise Unreadable("範囲の終わりが、始めより前になっています。")
-    tokens = tuple(dict.fromkeys(_checked(facet, one) for one in values))
+    tokens = tuple(dict.fromkeys(_checked(facet, token) for value in values for token in _tokens_for(facet, value)))
     blanks = tuple(token for token, text in ((EMPTY, "1"), (FILLED, "0")) if text in empty)
     return Condition(facet, tokens, tuple(words), lowest, highest, blanks)
+
+
+def _tokens_for(facet: Facet, value: str) -> list[str]:
+    """A choice is named by its stored code or by its label."""
+    if value in facet.labels or facet.kind is not Kind.CHOICE:
+        return [value]
+    typed = unicodedata.normalize("NFKC", value)
+    named = [token for token, label in facet.labels.items() if token and unicodedata.normalize("NFKC", label) == typed]
+    return named or [value]
 
 
 def _checked(facet: Facet, token: str) -> str:
@@ -131,6 +147,8 @@ def _checked(facet: Facet, token: str) -> str:
         return str(_number(token))
     if facet.kind in DAYS:
         is_known = bool(_YEAR.fullmatch(token))
+    elif facet.column.has_only_choices:
+        is_known = token in facet.labels
     else:
         is_known = token in facet.labels or (facet.is_text and facet.kind not in (Kind.YES_NO, Kind.LONG_TEXT))
     if not is_known:

@@ -14,7 +14,7 @@ from django.utils.functional import cached_property
 from common import choosing
 from common.text import search_key
 from web.columns import Column, Kind
-from web.facets.conditions import PREFIX, Condition, Unreadable, names_of, read_condition
+from web.facets.conditions import PREFIX, Condition, Unreadable, column_in, names_of, read_condition
 from web.facets.definitions import Facet, computed_facet, holds_encrypted, plain, stored_facet
 
 SORT, TALLY, PICK = "sort", "tally", "pick"
@@ -58,7 +58,10 @@ class ListQuery:
                 except Unreadable as error:
                     self.errors[name] = f"「{column.condition_label}」の条件は、適用していません。{error}"
         if given:
-            self.errors[""] = "この一覧では絞り込めない項目の条件は、適用していません。条件を指定し直してください。"
+            unknown = "".join(sorted({f"「{column_in(key)}」" for key in given}))
+            self.errors[""] = (
+                f"この一覧では絞り込めない項目{unknown}の条件は、適用していません。条件を指定し直してください。"
+            )
 
     @cached_property
     def kept(self) -> list[tuple[str, str]]:

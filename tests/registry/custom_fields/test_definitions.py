@@ -1,15 +1,20 @@
 """What マスタ管理 refuses of a definition, and what being public means for a file."""
 
 import pytest
+from django.core.exceptions import ValidationError
 from django.urls import reverse
 
+from common.tables.limits import MAX_COLUMNS
+from exchange import registers
 from file_register import services
+from history.bulk import create_all_as
+from history.writing import SYSTEM
 from organization.models import Role
 from registry.models import CustomField
 from tests.file_register import factories as files
 from tests.organization.factories import person
 from tests.printing.papers import fold, pages_of
-from tests.registry.custom_fields.factories import custom_field, send
+from tests.registry.custom_fields.factories import custom_field, edit_field, send
 
 pytestmark = pytest.mark.django_db
 
@@ -55,3 +60,18 @@ def test_only_a_public_value_is_part_of_a_files_entry(office):
     assert "地下書庫" not in "".join(sheet)
     assert "地下書庫" in annex
     assert "行政機関等" not in annex
+
+
+def test_a_register_has_no_more_fields_than_an_import_can_carry(office):
+    fields = [
+        CustomField(register="file", label=f"見本{number}", kind="text", is_retired=True) for number in range(149)
+    ]
+    create_all_as(fields, SYSTEM, action="edit_reference")
+    last = custom_field("file")
+    assert len(registers.get("files").resource().columns) < MAX_COLUMNS
+    page = reverse("create_master", args=["custom-fields"])
+    assert "150個まで" in send(office, page, register="file", label="保存期間", kind="text").text
+    with pytest.raises(ValidationError, match="150個まで"):
+        custom_field("file", "保存期間")
+    assert edit_field(office, last, label="根拠").status_code == 303
+    assert custom_field("activity").pk

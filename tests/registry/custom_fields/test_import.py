@@ -161,3 +161,17 @@ def test_an_open_column_becomes_a_field_with_each_part_as_a_choice(office):
     keep(office, run, "廃棄方法", "multiple")
     assert "この項目の「公表する」" in office.get(page).text
     assert list(CustomField.objects.get().option_labels.values()) == ["裁断", "溶解", "消去（HDD・SSD）"]
+
+
+@pytest.mark.parametrize("kind", ["single", "multiple"])
+def test_a_retired_choice_comes_back_unchanged_and_is_given_to_no_other_row(kind, office):
+    DepartmentFactory(name="収納課")
+    field = custom_field(label="保存期間", kind=kind, choices=["5年", "10年"])
+    stored = table(ROWS[0][:7], ROWS[1][:7], header=HEADER[:7])
+    assert confirm(office, upload(office, stored))[1] == 2
+    edit_field(office, field, retired_options=["c1"])
+    assert outcome(upload(office, stored))[1:] == (0, 0, 2)
+    for row in ROWS[1:]:
+        run = upload(office, table([*row[:6], "5年"], header=HEADER[:7]))
+        assert outcome(run)[1:] == (0, 0, 0)
+        assert "「5年」は、使用を終了した選択肢です" in office.get(reverse("view_import", args=[run.pk])).text

@@ -199,6 +199,9 @@ def test_lists_and_the_admin_find_each_kind_of_value(kind, office):
         "f.根拠法令.has=条例": [first],
         "f.根拠法令=10": [second],
         "f.保存期間=c1": [second],
+        "f.保存期間=5年": [second],
+        "f.保存期間=５年": [second],
+        "f.廃棄方法=焼却": [first],
         "f.保存期間.empty=1": [empty],
         "f.廃棄方法=c3": [first],
         "f.廃棄方法=c2&sort=廃棄方法": [second, first],
@@ -207,9 +210,25 @@ def test_lists_and_the_admin_find_each_kind_of_value(kind, office):
     }.items():
         assert list(query(parameters).result()) == expected, parameters
     assert query("tally=廃棄方法").counts("廃棄方法") == {"c1": 1, "c2": 2, "c3": 1, "": 1}
-    for words in ("見本条例", "焼却", "10年"):
+    assert "選択肢にない値" in query("f.保存期間=7年").errors["保存期間"]
+    assert not admin.get(reverse(f"{table}_changelist"), {"q": "見本条例 裁断"}).context["cl"].queryset
+    for words in ("見本条例", "焼却", "10年", f"{first.name} 焼却", "見本条例　10年"):
         assert list(admin.get(reverse(f"{table}_changelist"), {"q": words}).context["cl"].queryset) == [first]
     assert "溶解、焼却" in admin.get(reverse(f"{table}_change", args=[first.pk])).text
+
+
+def test_a_saved_list_outlasts_the_renaming_of_its_field(kind, office):
+    _, field, _ = three_fields(kind.register)
+    wanted = kind.registered(**{field.name: "c1"})
+    kind.registered(**{field.name: "c2"})
+    url = reverse(f"{kind.route}_list")
+    saved = f"{url}?f.保存期間=c1&sort=-保存期間&columns=保存期間&tally=保存期間"
+    for label in ("保存年限", "文書の保存年限"):
+        edit_field(office, field, label=label)
+        query = office.get(saved).context["view"].query
+        assert (list(query.result()), query.errors, query.sorted_by) == ([wanted], {}, label)
+    assert label in office.get(f"{saved}&format=json").json()["rows"][0]
+    assert "「廃止した列」" in office.get(f"{url}?f.廃止した列.has=1").context["view"].query.errors[""]
 
 
 def test_ten_fields_cost_a_list_one_query(kind, office):

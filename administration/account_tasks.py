@@ -9,6 +9,7 @@ from django.urls import reverse
 
 from organization.models import Assignment, Department, Role, User
 from organization.models.departments import successors_on
+from organization.models.users import in_service
 from web.tasks import Task, TaskSource, queries
 from web.tasks.registry import sources_for
 
@@ -44,7 +45,7 @@ class MissingAccounts(TaskSource):
 
     def read(self, rows: QuerySet) -> list[Vacancy]:
         # What the office may enter in a 課's place needs no account.
-        offices = Assignment.objects.as_of(self.day).filter(role=Role.OFFICE, user__is_active=True)
+        offices = Assignment.objects.as_of(self.day).filter(in_service("user__"), role=Role.OFFICE)
         office = offices.select_related("user", "department__parent").order_by("pk").first()
         if office is None:
             return []

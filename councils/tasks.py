@@ -54,6 +54,7 @@ from dispatches.models import Status as DispatchStatus
 from history.models import TrackedModel
 from organization.charge_holders import SECTION_STAFF
 from organization.models import Assignment, Role
+from organization.models.users import in_service
 from records.models import Proposal
 from records.sheets.regimes import CRITERIA_CLOSED
 from records.states import Status
@@ -72,7 +73,7 @@ _NEXT = {
 
 
 def _keepers(day: date, roles: Sequence[Role] = (Role.SECRETARIAT,)) -> QuerySet:
-    return Assignment.objects.as_of(day).filter(role__in=roles, user__is_active=True)
+    return Assignment.objects.as_of(day).filter(in_service("user__"), role__in=roles)
 
 
 class Secretariats(TaskSource):
@@ -159,6 +160,10 @@ class MeetingsAhead(Secretariats):
         ):
             return False
         return not has_other_items(meeting) and not agenda_changes(meeting)
+
+    def cancelled_items(self) -> QuerySet:
+        cancelled = Meeting.objects.filter(status=MeetingStatus.CANCELLED, held_on__gte=self.day)
+        return self.read(self.permitted(cancelled, ("view_meeting",)))
 
     def dates(self, row: Any) -> Iterator[Due]:
         """Never late here: whether papers or answers are still missing, the meeting's own page says."""

@@ -45,7 +45,8 @@ class _Connection(smtplib.SMTP):
     def getreply(self) -> tuple[int, bytes]:
         is_acknowledgement, self._code = self._code == _SEND_THE_MESSAGE, 0
         if self.sock:
-            self.sock.settimeout(ACKNOWLEDGEMENT_TIMEOUT if is_acknowledgement else settings.EMAIL_TIMEOUT)
+            least = ACKNOWLEDGEMENT_TIMEOUT if is_acknowledgement else 0
+            self.sock.settimeout(max(least, settings.EMAIL_TIMEOUT))
         try:
             self._code, text = super().getreply()
         except OSError as error:

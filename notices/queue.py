@@ -24,6 +24,7 @@ from notices.life import signs
 from notices.models import Job, JobState
 from notices.tasks import run_chore, run_job, run_nightly, send_digest, send_notice, send_text
 from organization.models import User
+from organization.models.users import in_service
 
 logger = logging.getLogger(__name__)
 
@@ -187,7 +188,7 @@ def _undelivered() -> dict[str, str]:
     """Those addresses that an active user still has, and that no later mail has reached."""
     mails = DBTaskResult.objects.filter(task_path__in=_MAILS).order_by()
     reached = dict(mails.successful().values_list("return_value").annotate(Max("finished_at")))
-    in_use = set(User.objects.filter(is_active=True).values_list("email", flat=True))
+    in_use = set(User.objects.filter(in_service()).values_list("email", flat=True))
     found = {}
     for entry in mails.failed().filter(exception_class_path=_UNDELIVERED).order_by("finished_at"):
         address, _, reason = _text_of(entry).partition(" ")

@@ -37,7 +37,7 @@ def tell(user: User, text: str, url: str = "", tasks: Iterable[tuple[str, Model]
         return first
     notice.save()
     told[user.pk] = notice
-    if user.email and user.is_active and user.mail_timing == MailTiming.AT_ONCE and mail_filters.allow(url):
+    if user.email and user.is_in_service and user.mail_timing == MailTiming.AT_ONCE and mail_filters.allow(url):
         send_notice.enqueue(notice.pk)
     return notice
 
@@ -67,7 +67,7 @@ def _extend(first: Notice, more: Notice) -> bool:
 def mail(people: Iterable[User], subject: str, text: str) -> None:
     """メールだけ: for what somebody shall keep outside of the application; to those with an address, by the worker."""
     for user in people:
-        if user.email and user.is_active:
+        if user.email and user.is_in_service:
             send_text.enqueue(user.email, subject, text)
 
 

@@ -51,6 +51,9 @@ def run_chore(name: str) -> None:
 @task(takes_context=True, queue_name=queues.MAIL)
 def send_text(context: TaskContext, address: str, subject: str, text: str) -> str:
     """お知らせではないメール."""
+    owners = User.objects.filter(email=address)
+    if owners and not any(owner.is_in_service for owner in owners):  # they have left since it was queued
+        return ""
     return _mail(context, address, subject, text, what=f"a mail ({subject})")
 
 
@@ -91,7 +94,7 @@ def _address(url: str) -> str:
 
 def _send(context: TaskContext, user: User, subject: str, lines: list[str], what: str) -> str:
     """Send `lines` to `user`, unless the address was taken away since, or the person has left."""
-    if not user.email or not user.assignments_today:
+    if not user.email or user.is_shut_out or not user.assignments_today:
         return ""
     return _mail(context, user.email, subject, "\n".join([f"{user.name} さん", "", *lines]), what=what)
 

@@ -8,6 +8,7 @@ from django.db.models import Exists, Model, OuterRef, Q, QuerySet
 
 from organization.models import Assignment, Department, Role, User
 from organization.models.departments import successors_on
+from organization.models.users import in_service
 from organization.permissions.given import OF_ITS_STAFF
 
 SECTION_STAFF = (Role.CLERK, Role.HEAD, Role.IT)  # who do what is given to their 課
@@ -16,7 +17,7 @@ _SUCCESSIONS = 3  # that an open case is followed through
 
 def holders(roles: Iterable[Role], day: date, department: Department | None = None) -> list[User]:
     """The active people with one of `roles` on `day`, each once; of `department` or who does its work then."""
-    charges = Assignment.objects.as_of(day).filter(role__in=list(roles), user__is_active=True)
+    charges = Assignment.objects.as_of(day).filter(in_service("user__"), role__in=list(roles))
     if department is not None:
         charges = charges.filter(department__in=successors_on(department, day))
     return list(User.objects.filter(pk__in=charges.values("user")).order_by("pk"))
@@ -44,5 +45,5 @@ def _has_account(roles: frozenset[str], day: date) -> Exists:
     for _ in range(_SUCCESSIONS):
         reaches |= Q((f"{path}__predecessions__before", OuterRef("pk")), (f"{path}__predecessions__on__lte", day))
         path += "__predecessions__before"
-    active = Assignment.objects.as_of(day).filter(reaches, role__in=sorted(roles), user__is_active=True)
+    active = Assignment.objects.as_of(day).filter(in_service("user__"), reaches, role__in=sorted(roles))
     return Exists(active.order_by())

@@ -19,6 +19,7 @@ from organization import modules, rules
 from organization.charge_holders import staffed, unstaffed
 from organization.models import Assignment, Department, Role
 from organization.models.departments import heir_for
+from organization.models.users import in_service
 from records import models
 from records.contracts import yearly_contracts
 from records.contracts.inspections import Inspection, next_inspections
@@ -203,7 +204,7 @@ class OwnDrafts(ProposalDrafts):
         return True
 
     def blocked_rows(self) -> QuerySet:
-        heads = Assignment.objects.as_of(self.day).filter(role=Role.HEAD, user__is_active=True)
+        heads = Assignment.objects.as_of(self.day).filter(in_service("user__"), role=Role.HEAD)
         drafts = self.rows().filter(status=Status.DRAFT).exclude(written_by__in=heads.values("user"))
         has_head = Proposal.owned_by(staffed([Role.HEAD], self.day))
         return drafts.filter(has_head, Proposal.owned_by(unstaffed([Role.CLERK], self.day)))

@@ -7,12 +7,13 @@ from django.utils import timezone
 
 from common.wareki import format_date
 from organization.models import Assignment, Role, User
+from organization.models.users import in_service
 
 
 def no_role_page(request: HttpRequest, user: User) -> HttpResponse:
     """Name the administrators, who give the roles."""
     today = timezone.localdate()
-    administrators = Assignment.objects.as_of(today).filter(role=Role.ADMIN, user__is_active=True)
+    administrators = Assignment.objects.as_of(today).filter(in_service("user__"), role=Role.ADMIN)
     begins_on = Assignment.objects.filter(user=user, valid_from__gt=today).aggregate(day=Min("valid_from"))["day"]
     context = {
         "administrators": administrators.select_related("user", "department"),

@@ -12,6 +12,7 @@ from notices.services import tell
 from organization import rules
 from organization.charge_holders import SECTION_STAFF, holders
 from organization.models import Department, Role, User
+from organization.models.users import in_service
 
 _TASK_LENGTH = 60
 
@@ -32,7 +33,7 @@ def request_review(minutes: Minutes, actor: Actor) -> None:
 def answer_review(minutes: Minutes, words: str, actor: Actor) -> None:
     """Notify whoever made the last 確認依頼, while they still keep minutes."""
     requests = minutes.history.filter(action="send_minutes").order_by("-history_id")
-    sender = User.objects.filter(pk=requests.values_list("history_user_id", flat=True).first(), is_active=True)
+    sender = User.objects.filter(in_service(), pk=requests.values_list("history_user_id", flat=True).first())
     for user in _others(sender, actor):
         if rules.may(user, "send_minutes"):
             tell(user, f"{minutes.meeting}の会議要録が{words}", minutes.get_absolute_url())
@@ -44,7 +45,7 @@ def cancel_review(minutes: Minutes, actor: Actor) -> None:
     requests = minutes.history.filter(action="send_minutes", history_id__gt=begun.history_id)
     senders = User.objects.filter(pk__in=requests.values("history_user_id"))
     for user in _others({one for sender in senders for one in [sender, *reviewers(sender)]}, actor):
-        if user.is_active and rules.may(user, "send_minutes"):
+        if user.is_in_service and rules.may(user, "send_minutes"):
             tell(user, f"{minutes.meeting}の会議要録の訂正は、取りやめになりました。", minutes.get_absolute_url())
 
 

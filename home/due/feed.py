@@ -37,6 +37,8 @@ def calendar_file(found: Iterable[Due], absolute: Callable[[str], str]) -> bytes
         event.add("sequence", sequence)
         event.add("dtstamp", timezone.now())
         _add_times(event, due)
+        if due.is_cancelled:
+            event.add("status", "CANCELLED")
         event.add("summary", f"【{due.category.label}】{due.outside_title}")
         event.add("url", url)
         event.add("description", f"{url}\n{due.description}".strip())
@@ -73,4 +75,4 @@ def _add_times(event: "Event", due: Due) -> None:
     event.add("dtstart", datetime.combine(due.day, due.starts_at, zone))
     if due.ends_at and due.ends_at > due.starts_at:
         event.add("dtend", datetime.combine(due.day, due.ends_at, zone))
-    event.add("transp", "OPAQUE")
+    event.add("transp", "TRANSPARENT" if due.is_cancelled else "OPAQUE")

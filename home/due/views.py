@@ -21,7 +21,7 @@ from home.due.feed import calendar_file
 from home.due.groups import grouped
 from web.filters import select_box
 from web.tasks import Calendar, Due
-from web.tasks.queries import dues
+from web.tasks.queries import cancelled_dues, dues
 
 IN_A_BOX = 4  # what a day of the month names; all of it stands on the day's own page
 LATE_OF_A_SORT = 50  # overdue rows of one sort, until the calendar is filtered by that sort
@@ -67,7 +67,8 @@ def due_calendar(request: HttpRequest) -> HttpResponse:
 def due_calendar_file(request: HttpRequest) -> HttpResponse:
     """期限の暦のファイル: what is overdue or due from today on, as iCalendar; the filters of the page hold."""
     today = timezone.localdate()
-    found = [due for due in _narrowed(dues(request.user, today), request.GET) if due.day >= today or due.is_late(today)]
+    every = [*dues(request.user, today), *cancelled_dues(request.user, today)]
+    found = [due for due in _narrowed(every, request.GET) if due.day >= today or due.is_late(today)]
     if not request.GET.get("sort"):  # whoever chooses one category wants each of its deadlines
         found = digested(found, today, request.GET.get("department", ""))
     return download(

@@ -7,6 +7,7 @@ from functools import partial
 from history.memo import Memo
 from home.worklist.rows import Row, Tier
 from organization.models import Assignment, Role
+from organization.models.users import in_service
 from organization.permissions import RULES
 from organization.permissions.given import GIVEN
 from web.tasks import TaskSource
@@ -41,7 +42,7 @@ def _staff_roles(source: TaskSource) -> set[str]:
 
 
 def _staff(day: date) -> set[tuple[int, str]]:
-    assignments = Assignment.objects.as_of(day).filter(user__is_active=True)
+    assignments = Assignment.objects.as_of(day).filter(in_service("user__"))
     return set(assignments.order_by().values_list("department", "role").distinct())
 
 

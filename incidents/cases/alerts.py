@@ -11,6 +11,7 @@ from incidents.models.quantities import total_persons
 from notices.services import tell
 from organization.charge_holders import holders
 from organization.models import Assignment, Role, User
+from organization.models.users import in_service
 
 
 def alert_office(incident: Incident, on: date, actor: Actor, *, is_accepted: bool) -> None:
@@ -18,7 +19,7 @@ def alert_office(incident: Incident, on: date, actor: Actor, *, is_accepted: boo
     charges, staff, text = Assignment.objects.as_of(on), holders([Role.OFFICE], on), _text(incident)
     offices = charges.filter(role=Role.OFFICE, stands_in_for=None).values("department")
     heads = charges.filter(role=Role.HEAD, department__in=offices).values("user")
-    office = list(dict.fromkeys([*staff, *User.objects.filter(pk__in=heads, is_active=True)]))
+    office = list(dict.fromkeys([*staff, *User.objects.filter(in_service(), pk__in=heads)]))
     for user in (one for one in office if one != actor):
         tasks = [("incidents_to_accept", incident)] if user in staff and not is_accepted else []
         tell(user, text, incident.get_absolute_url(), tasks)

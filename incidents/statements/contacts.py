@@ -12,6 +12,7 @@ from common.repeated_reads import read_once
 from incidents.models import Incident
 from organization.models import Assignment, Role, User
 from organization.models.departments import Department, successors_on
+from organization.models.users import in_service
 from printing.prose.filling import TO_FILL, letters
 
 _SCHOOL = re.compile("(学校|幼稚園|保育園|こども園|一貫校)$")
@@ -74,6 +75,6 @@ def without_leavers(contact: str) -> str:
 def _officers() -> list[tuple[str, bool]]:
     """Return the name of everybody who has worked in the office, and whether they still do."""
     ever = Assignment.history.filter(role=Role.OFFICE).values("user_id")
-    today = Assignment.objects.as_of(timezone.localdate()).filter(role=Role.OFFICE, user__is_active=True)
+    today = Assignment.objects.as_of(timezone.localdate()).filter(in_service("user__"), role=Role.OFFICE)
     users = User.objects.filter(pk__in=ever).annotate(is_present=Exists(today.filter(user=OuterRef("pk"))))
     return [(name, is_present) for name, is_present in users.values_list("name", "is_present") if letters(name)]

@@ -5,8 +5,8 @@ from collections.abc import Iterator, Sequence
 from django.conf import settings
 
 from operations.diagnosis.findings import Finding, warning
-from organization.models import DirectoryState, SignInMethod, User
-from signin.ldap import comparison, directory
+from organization.models import SignInMethod, User
+from signin.ldap import directory
 
 _DEACTIVATE = "退職者は、マスタ管理の「利用者」で無効にしてください。"
 _MAKE_LOCAL = "このシステムのパスワードに切り替えるには、restore_sign_in 利用者名 --local --reason 理由 を実行します。"
@@ -25,11 +25,22 @@ def check_accounts() -> Iterator[Finding]:
 
 def _check_in_ldap(users: Sequence[User]) -> Iterator[Finding]:
     try:
-        states = comparison.read_states(users)
+        entries = directory.find_each([user.username for user in users])
+    except directory.EmptyBase:
+        yield warning(
+            "LDAP_BASE_DN の下にアカウントが1件もないため、利用者を照合できません。誰もログアウトさせていません。"
+            "設定を修正するまで、管理者は、このシステムのパスワードでログインできます。"
+        )
+        return
     except directory.Unavailable:
         yield warning("利用者をディレクトリーと照合できません。接続できるようになると、自動で照合します。")
         return
-    missing = [user for user in users if states[user] == DirectoryState.MISSING]
+    yield from _named(
+        [user for user in users if any(entry.hides_flags for entry in entries[user.username])],
+        "userAccountControl を読み取れないため、ディレクトリーで無効にされても有効とみなされる利用者",
+        "LDAP_BIND_DN のアカウントに、userAccountControl と accountExpires の読取りを許可してください。",
+    )
+    missing = [user for user in users if not entries[user.username]]
     yield from _named(
         [user for user in missing if user.sign_in_method == SignInMethod.LDAP],
         "ディレクトリーに見つからなくなり、ログインできない利用者",

@@ -3,6 +3,7 @@
 import smtplib
 from collections.abc import Iterator
 from contextlib import suppress
+from dataclasses import replace
 from email.utils import parseaddr
 from uuid import uuid4
 
@@ -11,11 +12,14 @@ from django.db import Error
 from django.db.models import F
 
 from notices import delivery
+from notices.smtp_replies import reply_of
 from notices.tasks import SUBJECT_START
 from operations.diagnosis import causes
 from operations.diagnosis.findings import Finding, warning
 from organization.models import User
+from organization.models.users import in_service
 
+_TEMPORARY = range(400, 500)  # reply codes
 _TEST_TEXT = "メールの設定を確認するためのテストメールです。対応は不要です。"
 _SIGN_IN = "利用者名とパスワード（EMAIL_HOST_USER、EMAIL_HOST_PASSWORD）"
 
@@ -41,7 +45,8 @@ def check_mail(test_address: str = "") -> Iterator[Finding]:
     except delivery.Undelivered as refusal:
         yield _undelivered(refusal)
     except delivery.ServerFault as failure:
-        yield _server_fault(failure)
+        finding = _server_fault(failure)
+        yield Finding(finding.message) if test_address else finding  # a test mail is not sent again
     except ValueError:
         yield Finding(f"MAIL_FROM の書式と、{_SIGN_IN}に全角文字がないことを確認してください。")
 
@@ -58,14 +63,15 @@ def _probe_recipients() -> Iterator[Finding]:
         except delivery.ServerUnavailable:
             raise  # each further refused sign-in could lock the account
         except delivery.ServerFault as failure:
-            yield Finding(f"{address}：{_server_fault(failure).message}")
+            finding = _server_fault(failure)
+            yield replace(finding, message=f"{address}：{finding.message}")
         except delivery.Undelivered as refusal:
             yield _undelivered(refusal)
 
 
 def _staff_addresses() -> list[str]:
     """Return for each domain the address of the user who signed in last, which is the least likely to be stale."""
-    users = User.objects.filter(is_active=True).exclude(email="").order_by(F("last_login").asc(nulls_first=True), "pk")
+    users = User.objects.filter(in_service()).exclude(email="").order_by(F("last_login").asc(nulls_first=True), "pk")
     try:
         by_domain = {address.rpartition("@")[2].lower(): address for address in users.values_list("email", flat=True)}
     except Error:  # the checks of the database report it
@@ -79,6 +85,12 @@ def _undelivered(refusal: delivery.Undelivered) -> Finding:
 
 def _server_fault(failure: delivery.ServerFault) -> Finding:
     server = f"{settings.EMAIL_HOST}:{settings.EMAIL_PORT}"
+    error = failure.__cause__
+    if isinstance(error, OSError) and reply_of(error)[0] in _TEMPORARY:
+        return warning(
+            f"メールサーバー（{server}）が、一時的に受付を拒否しています（{failure}）。お知らせのメールは、自動で再送します。"
+            "時間をおいて再確認し、続く場合は、この応答をメールサーバーの管理者に伝えてください。"
+        )
     return Finding(f"メールサーバー（{server}）に送信できません（{failure}）。{_remedy(failure)}")
 
 
@@ -87,6 +99,11 @@ def _remedy(failure: delivery.ServerFault) -> str:
     reply = str(failure).lower()
     if isinstance(error, OSError) and not isinstance(error, smtplib.SMTPException):
         return causes.connection_cause(error, server="EMAIL_HOST、EMAIL_PORT", authority="EMAIL_CA_FILE")
+    if error and isinstance(error.__context__, TimeoutError):
+        return (
+            f"{settings.EMAIL_TIMEOUT}秒以内に応答がありません。EMAIL_PORT と EMAIL_USE_SSL を確認し、"
+            "応答の遅いサーバーでは EMAIL_TIMEOUT を延ばしてください。"
+        )
     # A server that wants TLS offers no AUTH before it.
     wants_tls = "starttls" in reply or isinstance(error, smtplib.SMTPNotSupportedError)
     if wants_tls and not (settings.EMAIL_USE_TLS or settings.EMAIL_USE_SSL):

@@ -50,6 +50,15 @@ class DirectoryState(models.TextChoices):
     MISSING = "missing", "ディレクトリーになし"
 
 
+_GONE = (DirectoryState.DISABLED, DirectoryState.MISSING)
+
+
+def in_service(prefix: str = "") -> Q:
+    """Return `User.is_in_service` as a condition; `prefix` leads to the user, as "user__" does."""
+    shut_out = Q((f"{prefix}sign_in_method", SignInMethod.LDAP), (f"{prefix}directory_state__in", _GONE))
+    return Q((f"{prefix}is_active", True)) & ~shut_out
+
+
 class UserManager(BaseUserManager.from_queryset(TrackedQuerySet)):
     """Finds users by name; users are created with `save_as` like every tracked row."""
 
@@ -134,8 +143,12 @@ class User(AbstractBaseUser, TrackedWrites):
     @property
     def is_shut_out(self) -> bool:
         """The account belongs to the LDAP directory, which has disabled it or no longer has it."""
-        is_gone = self.directory_state in (DirectoryState.DISABLED, DirectoryState.MISSING)
-        return self.sign_in_method == SignInMethod.LDAP and is_gone
+        return self.sign_in_method == SignInMethod.LDAP and self.directory_state in _GONE
+
+    @property
+    def is_in_service(self) -> bool:
+        """Only such a user counts as staff and gets mail."""
+        return self.is_active and not self.is_shut_out
 
     @property
     def may_have_local_password(self) -> bool:

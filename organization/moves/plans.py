@@ -259,7 +259,9 @@ class Plan:
         """Who holds what on the day, without deputies."""
         rows = [row for row in self.staff.rows if row not in self._ending and row.valid_to != self.on]
         rows += [row for person in self.people for row in person.beginning]
-        return [row for row in rows if self.staff.has_begun(row) and row.user.is_active and not row.stands_in_for_id]
+        return [
+            row for row in rows if self.staff.has_begun(row) and row.user.is_in_service and not row.stands_in_for_id
+        ]
 
     def _check_departments(self) -> None:
         """Those that somebody leaves or joins, and those that begin on the day."""

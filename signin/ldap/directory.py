@@ -21,6 +21,9 @@ TOTAL_TIMEOUT = 25  # seconds for all servers; a sign-in asks twice, and gunicor
 CONNECT_TIMEOUT = 3  # seconds for each address of a server's name
 _FLAGS, _DISABLED = "userAccountControl", 0x2  # Active Directory's
 _EXPIRES = "accountExpires"  # Active Directory's, in units of 100 ns since 1601; 0 means never
+_CLASSES = "objectClass"
+# They are left out after the search: a filter that names a class which the server does not know matches nothing.
+_NO_PERSONS = {b"group", b"groupofnames", b"groupofuniquenames", b"posixgroup", b"computer"}
 _SECONDS_FROM_1601_TO_1970 = 11_644_473_600
 _NAMES_A_CONNECTION = 100  # their searches share one TIMEOUT
 _SYSTEM_CERTIFICATES = "/etc/ssl/certs/ca-certificates.crt"
@@ -31,6 +34,10 @@ class Unavailable(Exception):
     """No server answered, its certificate is not trusted, or it refused the application's own account."""
 
 
+class EmptyBase(Unavailable):
+    """The base holds no account at all. A setting or a permission is wrong then, and nobody has left."""
+
+
 @dataclass(frozen=True)
 class Entry:
     """An account of the directory."""
@@ -38,6 +45,7 @@ class Entry:
     dn: str
     is_disabled: bool
     is_expired: bool = False
+    hides_flags: bool = False  # Active Directory does not let the bind account see whether it is disabled
 
 
 def setting_faults() -> list[str]:
@@ -73,7 +81,7 @@ def find_each(usernames: Sequence[str]) -> dict[str, list[Entry]]:
 
 def has_accounts(usernames: Sequence[str] = (), *, url: str = "") -> bool:
     """Whether the base DN holds one of `usernames`, or without them any account. Raises Unavailable."""
-    return _ask(lambda server: bool(_search(_as_reader(server), usernames, limit=1)), url)
+    return _ask(lambda server: _holds_any(_as_reader(server), usernames), url)
 
 
 def refusal(entry: Entry, password: str) -> str | None:
@@ -90,7 +98,19 @@ def _as_reader(server: Any) -> Any:
 
 def _search_each(server: Any, usernames: Sequence[str]) -> dict[str, list[Entry]]:
     reader = _as_reader(server)
-    return {name: _search(reader, [name]) for name in usernames}
+    found = {name: _search(reader, [name]) for name in usernames}
+    if not any(found.values()) and not _holds_any(reader):
+        raise EmptyBase("NO_ACCOUNTS")
+    return found
+
+
+def _holds_any(server: Any, usernames: Sequence[str] = ()) -> bool:
+    import ldap
+
+    try:
+        return bool(_search(server, usernames, limit=1))
+    except ldap.SIZELIMIT_EXCEEDED:  # groups and computers filled the answer, which must not keep a leaver in
+        return True
 
 
 def _search(server: Any, usernames: Sequence[str], limit: int = 0) -> list[Entry]:
@@ -99,19 +119,27 @@ def _search(server: Any, usernames: Sequence[str], limit: int = 0) -> list[Entry
 
     values = [escape_filter_chars(name) for name in usernames] or ["*"]
     query = "".join(f"({settings.LDAP_USERNAME_ATTRIBUTE}={value})" for value in values)
-    search = server.search(settings.LDAP_BASE_DN, ldap.SCOPE_SUBTREE, f"(|{query})", [_FLAGS, _EXPIRES])
+    search = server.search(settings.LDAP_BASE_DN, ldap.SCOPE_SUBTREE, f"(|{query})", [_FLAGS, _EXPIRES, _CLASSES])
     entries: list[Entry] = []
     while not 0 < limit <= len(entries) and (found := server.result(search, all=0)[1]):
         # A result without a name is a referral to another server, which is not followed.
-        entries += [_entry(dn, row) for dn, row in found if dn]
+        entries += [_entry(dn, row) for dn, row in found if dn and _is_account(row)]
     return entries
+
+
+def _is_account(attributes: dict[str, list[bytes]]) -> bool:
+    classes = {name.lower() for name in attributes.get(_CLASSES, [])}
+    return b"posixaccount" in classes or not classes & _NO_PERSONS  # a Unix account may be its own group
 
 
 def _entry(dn: str, attributes: dict[str, list[bytes]]) -> Entry:
     flags = int(attributes.get(_FLAGS, [b"0"])[0])
     expires = int(attributes.get(_EXPIRES, [b"0"])[0])
     is_expired = expires > 0 and expires / 10**7 - _SECONDS_FROM_1601_TO_1970 < time()
-    return Entry(dn, is_disabled=bool(flags & _DISABLED), is_expired=is_expired)
+    is_named_by_windows = settings.LDAP_USERNAME_ATTRIBUTE.lower() in ("samaccountname", "userprincipalname")
+    is_active_directory = is_named_by_windows or b"user" in attributes.get(_CLASSES, [])
+    hides_flags = is_active_directory and _FLAGS not in attributes
+    return Entry(dn, is_disabled=bool(flags & _DISABLED), is_expired=is_expired, hides_flags=hides_flags)
 
 
 def _bind(server: Any, dn: str, password: str) -> str | None:
@@ -173,5 +201,7 @@ def _answer(url: str, question: Callable[[Any], T], pipe: Connection) -> None:
         with suppress(ldap.LDAPError):
             server.unbind_s()
         pipe.send(answer)
+    except EmptyBase as error:
+        pipe.send(error)
     except (ldap.LDAPError, ValueError) as error:  # ValueError: the file of certificates holds none
         pipe.send(Unavailable(type(error).__name__))

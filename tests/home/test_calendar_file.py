@@ -8,6 +8,7 @@ from django.utils import timezone
 from icalendar import Calendar
 
 from bench.visitors import Visitor
+from councils.meetings.services.meetings import cancel_meeting
 from history.writing import SYSTEM
 from home.due import views
 from organization.models import Role
@@ -65,3 +66,24 @@ def test_hundreds_of_inspections_are_one_event_a_month_unless_they_are_asked_for
     assert len(events(office, "?sort=inspections")) == 611
     del dues[52]
     assert [event["uid"] for event in events(office)] == [event["uid"] for event in before]
+
+
+def test_a_cancelled_meeting_and_its_deadline_are_cancelled_in_the_file_and_gone_from_the_page():
+    office = person(Role.OFFICE)
+    day = timezone.localdate() + timedelta(days=20)
+    meeting = meeting_of(TermFactory())
+    meeting.store_as(SYSTEM, action="edit_meeting", held_on=day, starts_at=time(10), papers_due_on=day - timedelta(7))
+    end_transaction()
+    before = events(office)
+    assert [event.get("status") for event in before] == [None, None]
+    cancel_meeting(meeting, reason="見本の理由", actor=SYSTEM)
+    end_transaction()
+    for planned, cancelled in zip(before, events(office), strict=True):
+        assert (cancelled["uid"], cancelled["status"], cancelled["transp"]) == (
+            planned["uid"],
+            "CANCELLED",
+            "TRANSPARENT",
+        )
+        assert cancelled["sequence"] > planned["sequence"]
+    assert events(office, "?sort=requests") == []
+    assert views.dues(office, timezone.localdate()) == []

@@ -130,6 +130,21 @@ def test_doctor_goes_as_far_as_the_recipient_names_the_cause_and_sends_nothing(s
     assert (list(check_mail()), server.messages) == ([], [])
 
 
+def test_doctor_calls_a_4xx_reply_temporary(server, mailed):
+    for stage in ("MAIL", "RCPT"):
+        server.replies = {stage: "451 4.7.1 Sender greylisted"}
+        (finding,) = check_mail()
+        assert ("一時的" in finding.message, "MAIL_FROM" in finding.message, finding.is_warning) == (True, False, True)
+    (finding,) = check_mail("mihon@example.jp")
+    assert ("一時的" in finding.message, finding.is_warning) == (True, False)
+
+
+def test_the_timeout_is_a_setting(settings):
+    assert settings.EMAIL_TIMEOUT == 60
+    configure(settings, "EMAIL_TIMEOUT", EMAIL_TIMEOUT=120)
+    assert settings.EMAIL_TIMEOUT == 120
+
+
 def test_doctor_gives_no_all_clear_without_an_address_to_try(server):
     (finding,) = check_mail()
     assert ("--test-mail" in finding.message, finding.is_warning) == (True, True)
@@ -281,6 +296,7 @@ def test_a_slow_server_is_waited_for_and_a_silent_one_gets_no_second_copy(
     twice()
     assert (len(server.messages), "shuno@example.jp" in state()) == (1, False)
     monkeypatch.setattr(delivery, "ACKNOWLEDGEMENT_TIMEOUT", 0.1)
+    server.delay = 2
     server.replies["."], server.delay = None, 0
     tell(mailed, "お知らせ。")
     twice()

@@ -21,6 +21,7 @@ attributetype (1.2.840.113556.1.4.8 NAME 'userAccountControl' SYNTAX 1.3.6.1.4.1
 attributetype (1.2.840.113556.1.4.159 NAME 'accountExpires' SYNTAX 1.3.6.1.4.1.1466.115.121.1.27)
 objectclass (1.2.840.113556.1.5.9 NAME 'user' MUST cn
   MAY (sAMAccountName $ accountExpires $ userAccountControl $ userPassword))
+objectclass (1.2.840.113556.1.5.8 NAME 'group' MUST cn MAY sAMAccountName)
 modulepath /usr/lib/ldap
 moduleload back_mdb
 moduleload retcode

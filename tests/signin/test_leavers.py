@@ -9,12 +9,16 @@ from django.core.management import CommandError, call_command
 from django.test import Client
 from django.urls import reverse
 from django.utils import timezone
+from django_tasks_db.compat import TaskContext
+from django_tasks_db.models import DBTaskResult
 
 from history.writing import SYSTEM
 from notices import chores
+from notices import services as notices
+from notices.tasks import send_notice, send_text
 from operations import upgrade
 from operations.diagnosis import report
-from organization import first_passwords
+from organization import charge_holders, first_passwords
 from organization.admin import UserForm
 from organization.models import AccessChange, Role
 from signin.approvals import approve_access_change
@@ -48,6 +52,8 @@ def server(tmp_path_factory):
     with slapd.served(tmp_path_factory.mktemp("slapd"), {}) as found:
         for unit in (STAFF, LEAVERS):
             slapd.change(found, f"dn: {unit}\nobjectClass: organizationalUnit\n")
+            slapd.change(found, f"dn: cn=colleague,{unit}\nobjectClass: user\nsAMAccountName: colleague\n")
+        slapd.change(found, f"dn: cn=all,ou=empty,{slapd.BASE}\nobjectClass: group\nsAMAccountName: all\n")
         yield found
 
 
@@ -70,7 +76,7 @@ def employee(server):
     def make(role=Role.OFFICE, password=LOCAL):
         name = f"mihon{next(_numbers)}"
         attributes = f"sAMAccountName: {name.upper()}\nuserPassword: {PASSWORD}\naccountExpires: {2**63 - 1}"
-        slapd.change(server, f"dn: cn={name},{STAFF}\nobjectClass: user\n{attributes}\n")
+        slapd.change(server, f"dn: cn={name},{STAFF}\nobjectClass: user\nuserAccountControl: 512\n{attributes}\n")
         return account(name, role, password)
 
     return make
@@ -207,7 +213,7 @@ def test_only_an_administrator_gets_in_while_the_directory_is_down_or_not_set(em
 def test_the_commands_let_an_administrator_in_when_the_base_is_wrong(employee, settings, monkeypatch):
     admin = employee(Role.ADMIN, password=None)
     compare_hourly()
-    settings.LDAP_BASE_DN = f"ou=empty,{slapd.BASE}"
+    settings.LDAP_BASE_DN = LEAVERS
     assert not gets_in(admin, PASSWORD)
     monkeypatch.setattr("getpass.getpass", lambda prompt: NEW)
     with pytest.raises(CommandError, match="--local"):
@@ -280,3 +286,58 @@ def test_doctor_and_the_lists_name_the_accounts_that_the_directory_lacks(route, 
     rows = client_of(admin).get(reverse(route, args=arguments)).text.split("<tbody")[1].split("</tr>")
     marked = "".join(row for row in rows if "ディレクトリーになし" in row)
     assert [user.username in marked for user in (admin, leaver, outsider)] == [False, True, True]
+
+
+def test_a_base_without_any_account_signs_nobody_out(employee, settings, client_of, later):
+    admin = employee(Role.ADMIN)
+    browsers = [client_of(admin), client_of(employee())]
+    compare_hourly()
+    settings.LDAP_BASE_DN = f"ou=empty,{slapd.BASE}"
+    with nothing_written():
+        compare_in_upgrade()
+    later(6)
+    assert [is_in(browser) for browser in browsers] == [True, True]
+    assert gets_in(admin, LOCAL)
+    assert "アカウントが1件もない" in doctor()
+
+
+def test_a_group_is_no_account(employee, change, server):
+    present = employee()
+    leaver = employee()
+    outsider = account("soumu", password=LOCAL)
+    change(leaver, DISABLE)
+    for user in (present, leaver, outsider):
+        slapd.change(server, f"dn: cn=g-{user.username},{STAFF}\nobjectClass: group\nsAMAccountName: {user.username}\n")
+    compare_hourly()
+    leaver.refresh_from_db()
+    assert leaver.is_shut_out
+    assert gets_in(present, PASSWORD)
+    assert gets_in(outsider, LOCAL)
+
+
+def test_doctor_says_when_it_cannot_tell_who_is_disabled(employee, change):
+    readable = employee()
+    unreadable = employee()
+    change(unreadable, "modify\ndelete: userAccountControl")
+    words = doctor()
+    assert "userAccountControl" in words
+    assert (readable.username in words, unreadable.username in words) == (False, True)
+
+
+@pytest.mark.parametrize("way", ["disabled", "deleted"])
+def test_a_leaver_is_no_staff_and_gets_no_mail(way, employee, change, mailoutbox):
+    today = timezone.localdate()
+    user = employee(Role.CLERK)
+    user.store_as(SYSTEM, action="edit_organization", email="mihon@example.jp")
+    compare_hourly()
+    assert charge_holders.staffed([Role.CLERK], today).exists()
+    notices.tell(user, "見本")
+    notices.mail([user], "見本", "見本")
+    change(user, *WAYS_TO_LEAVE[way])
+    compare_hourly()
+    assert not charge_holders.staffed([Role.CLERK], today).exists()
+    assert charge_holders.holders([Role.CLERK], today) == []
+    for task in (send_notice, send_text):  # queued before they left
+        entry = DBTaskResult.objects.get(task_path=task.module_path)
+        task.call(TaskContext(task_result=entry.task_result), *entry.task_result.args)
+    assert mailoutbox == []

@@ -202,6 +202,17 @@ def dues(user: User, day: date) -> list[Due]:
     return sorted(found, key=lambda due: (due.day, due.category.order, due.title))
 
 
+def cancelled_dues(user: User, day: date) -> list[Due]:
+    """Return the entries that a calendar file must take back."""
+    sources = [source for source in sources_for(user, day) if source.is_on() and source.is_in_calendar()]
+    return [
+        replace(due, is_cancelled=True, outside_title=f"（中止）{source.notice_name(item, due.title)}")
+        for source in sources
+        for item in source.cancelled_items()
+        for due in source.dates(item)
+    ]
+
+
 def _dates(sources: list[TaskSource]) -> list[Due]:
     return [due for source in sources for due in _kept(source, "dates", partial(_read_dates, source))]
 

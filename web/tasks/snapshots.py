@@ -7,6 +7,7 @@ from typing import NamedTuple
 from django.db.models import OuterRef, QuerySet, Subquery
 
 from organization.models import Assignment, User
+from organization.models.users import in_service
 from web.tasks import queries
 from web.tasks.registry import sources_for
 from web.tasks.sources import TaskSource
@@ -26,7 +27,7 @@ class Snapshot(NamedTuple):
         """One query for each source in which anything waits."""
         wanted = [one for one in sources_for(User(), day) if is_wanted(one) and one.is_on() and not one.is_live]
         found = [source for its in queries.open_by_module(wanted).values() for source in its]
-        roles = _written(Assignment.objects.as_of(day).filter(user__is_active=True))
+        roles = _written(Assignment.objects.as_of(day).filter(in_service("user__")))
         return cls(day, {source.key: _written(source.rows()) for source in found}, roles)
 
     def changed_since(self, before: "Snapshot") -> set[Hashable]:

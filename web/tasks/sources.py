@@ -1,6 +1,6 @@
 """The declaration of one kind of thing that waits, and what the home and the calendar get from it."""
 
-from collections.abc import Callable, Collection, Hashable, Iterator, Sequence
+from collections.abc import Callable, Collection, Hashable, Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
 from datetime import date, time
 from functools import reduce
@@ -76,6 +76,7 @@ class Due:
     ends_at: time | None = None
     place: str = ""
     description: str = ""
+    is_cancelled: bool = False  # only a calendar file has such entries
 
     @property
     def department(self) -> str:
@@ -211,6 +212,10 @@ class TaskSource:
         """The items whose `dates` it has."""
         actions = self.calendar and self.calendar.actions
         return self.read(self.permitted(self.rows(), actions) if actions else self.own_rows())
+
+    def cancelled_items(self) -> Iterable[Model]:
+        """Return the items that were called off, whose `dates` an earlier calendar file may have had."""
+        return ()
 
     def dates(self, row: Any) -> Iterator[Due]:
         """The calendar's entries for one item."""

@@ -24,6 +24,7 @@ from history.writing import Actor
 from notices.services import tell
 from organization.charge_holders import SECTION_STAFF, holders
 from organization.models import Assignment, Department, Role
+from organization.models.users import in_service
 from records.surveys.services.campaigns import require_due, tell_department
 
 
@@ -87,7 +88,7 @@ def refer_request(
 
 def why_unanswerable(awaited: Sequence[Referral], on: date) -> dict[Referral, str]:
     """For those whose department has no user, what to do instead; one query."""
-    charges = Assignment.objects.as_of(on).filter(role__in=SECTION_STAFF, user__is_active=True)
+    charges = Assignment.objects.as_of(on).filter(in_service("user__"), role__in=SECTION_STAFF)
     asked = [row.department_id for row in awaited]
     staffed = set(charges.filter(department__in=asked).values_list("department", flat=True))
     words = (

@@ -77,7 +77,11 @@ class ReviewExposuresView(ServiceFormView):
 
     def page_context(self, form: ConclusionForm) -> Context:
         reviews = [(review, _lines(review)) for review in exposures.reviews()]
-        return {"reviews": reviews, "has_run": ExposureReview.objects.exists()}
+        return {
+            "reviews": reviews,
+            "has_run": ExposureReview.objects.exists(),
+            "covers_packets": any(review.pk == review.BEFORE_THE_GATE for review, _ in reviews),
+        }
 
 
 def _lines(review: ExposureReview) -> list[Context]:

@@ -10,6 +10,7 @@ from audits.sheet_history.approvals import request_behind
 from audits.sheet_history.details import LINKS, details_of
 from audits.sheet_history.fields import TracedField
 from audits.sheet_history.lines import ChangeLine, Credit, FieldChange, MarginLine, Panel, StepGroup, StepLine
+from audits.sheet_history.orders import read_orders
 from audits.sheet_history.reasons import Reasons
 from audits.sheet_history.registers.base import Entry, Version
 from audits.sheet_history.replay import Replay, version_key
@@ -40,6 +41,7 @@ class SheetHistory(Generic[Version]):
         self._fields = entry.fields(shown)
         self._names = read_names(self.writes, without=LINKS)
         self._requests = entry.requests()
+        self._orders = read_orders(self.writes, shown)
         replay = Replay(self.writes, self._fields, self._names, self._requests)
         self._state = replay.versions.get(shown.pk)  # None for a row that was put in around the application
         self._steps = [step for step in replay.steps if self._visible_writes(step)]
@@ -163,6 +165,8 @@ class SheetHistory(Generic[Version]):
 
     def _credit(self, step: Step) -> Credit:
         name = self._chapter(step.version).short_name if step.phase and step.version else ""
+        if order := self._orders.get(step.first):
+            return Credit(f"{step.label(name)}（予約）", step.writes[-1].when, order.person)
         return Credit(step.label(name), step.writes[-1].when, step.first.person)
 
     def _credit_of(self, edit: Edit) -> Credit:
@@ -180,6 +184,8 @@ class SheetHistory(Generic[Version]):
         return list(lines.values())
 
     def _author(self, step: Step) -> Write | None:
+        if step.first in self._orders:
+            return self._orders[step.first]
         request = request_behind(step.first, self._requests)
         versions = [version for version in self.entry.versions if step.version in (None, version.pk)]
         return request.author if request and any(map(self.entry.may_read_filing, versions)) else None

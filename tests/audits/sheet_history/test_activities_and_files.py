@@ -17,10 +17,10 @@ from registry import services as activities
 from registry.collecting import FormEntry, edit_collecting_forms
 from registry.coming import timeline_of
 from registry.copies import queries
-from registry.copies.services import undo_entry_update, update_entries
+from registry.copies.services import complete_due_updates, undo_entry_update, update_entries
 from registry.migrating import ActivityWriter
 from registry.procedure import filings
-from registry.transfers.services import transfer_activity
+from registry.transfers.services import complete_due_transfers, transfer_activity
 from tests.audits.sheet_history.pages import history_of
 from tests.file_register.factories import changed_file, policy, registered_file
 from tests.registry.custom_fields.factories import custom_field
@@ -49,11 +49,11 @@ def credits(ward, version, *keys):
     return [page.credit(key) for key in keys]
 
 
-def update_all(ward):
+def update_all(ward, on=None):
     today = timezone.localdate()
     ((cause, entries),) = queries.waiting(today).items()
     chosen = [entry.key for entry in entries]
-    return update_entries(cause=cause.key, chosen=chosen, on=today, reason="名称の変更", actor=ward.office)
+    return update_entries(cause=cause.key, chosen=chosen, on=on or today, reason="名称の変更", actor=ward.office)
 
 
 def import_over(ward, writer, identity, **values):
@@ -133,6 +133,23 @@ def test_each_cell_of_a_file(ward, travel):
         (step, "審査者") for step in ["訂正", "一括反映", "移管", "取込み"]
     ]
     assert credits(ward, first, "purpose", "activities") == [CHANGED, CREATED]
+
+
+def test_what_the_system_writes_on_its_day_is_credited_to_whoever_ordered_it(ward, travel):
+    activity = registered_activity(ward.department)
+    counter = policy(publishes_small=False, request_office="本庁舎")
+    file = registered_file(ward.department, activities=[activity.activity], request_office="本庁舎")
+    counter.store_as(SYSTEM, action="edit_reference", request_office="西庁舎")
+    may = date(2025, 5, 1)
+    update_all(ward, on=may)
+    transfer_activity(activity, department=ward.other, on=may, reason="移管", actor=ward.office)
+    travel(may)
+    complete_due_updates(may)
+    complete_due_transfers(may)
+    page = history_of(present(file), ward.auditor).cell("request_office")
+    assert page.margin["request_office"] == "一括反映（予約） R7.5.1 情報公開課 審査者"
+    assert "入力 情報公開課 審査者 R7.4.1" in page.panel[0]
+    assert page.credit("department") == ("移管（予約）", "審査者")
 
 
 def test_a_withheld_text_is_not_a_change_of_the_printed_cell(ward):

@@ -1,15 +1,25 @@
 """A record's versions with their names, and the rows that its history consists of."""
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 from datetime import date
 from functools import cached_property
+from typing import Protocol
 
 from django.db.models import Model
 
 from common.wareki import format_date
 from history import call_offs, changes
 from history.versions import VersionModel
+
+
+class VersionRow(call_offs.State, Protocol):
+    """A history row of a version."""
+
+    id: int
+    status: str
+
+    def get_status_display(self) -> str: ...
 
 
 @dataclass(frozen=True)
@@ -55,11 +65,14 @@ class Story:
     @cached_property
     def chapters(self) -> list[Chapter]:
         """Return all versions with their states, newest first, in one query."""
+        return self.chapters_in([row for trail in changes.trails_of(self.versions).values() for row in trail])
+
+    def chapters_in(self, history: Sequence[VersionRow]) -> list[Chapter]:
+        """Return the same from history rows that are loaded already, oldest first."""
         names = {chapter.version: chapter.name for chapter in self.numbered}
-        trails = changes.trails_of(self.versions)
         found = []
         for version in reversed(self.versions):
-            if not (trail := trails[type(version), version.pk]):
+            if not (trail := [row for row in history if row.id == version.pk]):
                 continue  # put in around the application, which the verification reports
             last = trail[-1]
             state = _state(last.action, last.status) or str(last.get_status_display())

@@ -9,7 +9,7 @@ from organization import paper_approvals
 from registry.coming import LATE_ACTIONS
 
 RENEWALS = ("approve_renewal", "submit_renewal")
-_PLAN_ACCEPTANCES = ("accept_plan_change", *LATE_ACTIONS)
+PLAN_ACCEPTANCES = ("accept_plan_change", *LATE_ACTIONS)
 _OWN_WORK = ("submit_proposal", "submit_renewal")
 
 
@@ -60,7 +60,7 @@ def plan_requests(writes: Sequence[Write]) -> Iterator[Request]:
         if approval := approval_in(write):
             approvals[write.row.pk] = approval
         if write.action == "accept_plan_change":
-            yield Request(write, _PLAN_ACCEPTANCES, approvals.get(write.row.pk), author)
+            yield Request(write, PLAN_ACCEPTANCES, approvals.get(write.row.pk), author)
 
 
 def request_behind(write: Write, requests: Sequence[Request]) -> Request | None:

@@ -19,6 +19,7 @@ from audits.sheet_history.writes import Write, read_names, read_writes
 from history.changes import Change
 from history.stories import Chapter, Story
 from printing.errors import NoLayout
+from registry.coming import timeline_of
 from web.sheet_margins import Cell
 
 _DERIVED = "関連する記録から自動表示"
@@ -32,15 +33,16 @@ class SheetHistory(Generic[Version]):
         self.entry = entry
         self.shown = shown
         self.writes = read_writes(*entry.histories())
-        self.chapters = {chapter.version.pk: chapter for chapter in Story(entry.versions).chapters}
+        chapters = Story(entry.versions).chapters_in([write.version_row for write in self.writes if write.version_row])
+        self.chapters = {chapter.version.pk: chapter for chapter in chapters}
         try:
             self.sheet = entry.sheet(shown, today)
         except NoLayout:
             self.sheet = None
         self._cells = {cell.key: cell for cell in self.sheet.cells} if self.sheet else {}
         self._fields = entry.fields(shown)
-        self._names = read_names(self.writes, without=LINKS)
-        self._requests = entry.requests()
+        self._names = read_names(self.writes, without={*LINKS, timeline_of(shown).identity})
+        self._requests = entry.requests({write.action for write in self.writes})
         self._orders = read_orders(self.writes, shown)
         replay = Replay(self.writes, self._fields, self._names, self._requests)
         self._state = replay.versions.get(shown.pk)  # None for a row that was put in around the application

@@ -12,7 +12,7 @@ from audits.sheet_history.writes import Write
 class Reasons:
     def __init__(self, entry: Entry[Version], replay: Replay, fields: Sequence[TracedField]) -> None:
         self._replay = replay
-        self._comments = entry.comments()
+        self._comments = entry.comments() if any(step.returned for step in replay.steps) else []
         self._cells = {field.name: field.cell for field in fields}
         self._of_filings = {version.pk: entry.filing_reason(version) for version in entry.versions}
 

@@ -20,7 +20,6 @@ from organization.http import SignedInRequest
 from records.register.stories import visible_versions
 from records.sheets.kinds import RecordKind
 from registry.models import Activity
-from registry.procedure.pages import in_sight
 
 
 def record_history(request: SignedInRequest, kind: RecordKind, pk: int) -> HttpResponse:
@@ -32,7 +31,7 @@ def record_history(request: SignedInRequest, kind: RecordKind, pk: int) -> HttpR
 
 def activity_history(request: SignedInRequest, pk: int) -> HttpResponse:
     activity = rules.find(Activity.objects.all(), request.user, "activity_history", pk=pk)
-    entry = ActivityEntry(pk, list(in_sight(activity.versions.all(), request.user)), request.user)
+    entry = ActivityEntry(activity.pk, request.user)
     return _render(request, entry, _present_version(entry))
 
 

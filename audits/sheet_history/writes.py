@@ -9,6 +9,7 @@ from django.db.models import Model, QuerySet
 
 from history import actions
 from history.changes import Names
+from history.stories import VersionRow
 from history.versions import VersionModel
 
 # Writes outside a request have no id to tie them together; a command's all have the same.
@@ -42,6 +43,7 @@ class Write:
     request_id: str
     row: Model
     before: Model | None
+    version_row: VersionRow | None  # the history row itself, if it is a version's
 
     @property
     def key(self) -> str:
@@ -49,7 +51,7 @@ class Write:
 
     @property
     def is_of_version(self) -> bool:
-        return isinstance(self.row, VersionModel)
+        return self.version_row is not None
 
     @property
     def status(self) -> str:
@@ -97,6 +99,7 @@ def _writes_in(history: QuerySet) -> Iterator[Write]:
             request_id=entry.request_id,
             row=row,
             before=last.get(row.pk),
+            version_row=entry if isinstance(row, VersionModel) else None,
         )
         last[row.pk] = row
 

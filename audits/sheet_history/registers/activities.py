@@ -2,32 +2,44 @@
 
 from datetime import date
 
-from django.db.models import QuerySet
+from django.db.models import Exists, QuerySet
 
 from audits.sheet_history.fields import Snapshot, TracedField, plain
 from audits.sheet_history.registers.filed_entries import FiledEntry, custom_fields, declared_columns
 from common.business_number import BusinessNumberError, parse
 from common.wareki import format_date
+from organization.models import User
 from registry import sheets
 from registry.models import Activity, ActivityScan, ActivityTransfer, ActivityVersion, CollectingForm
+from registry.procedure.pages import in_sight
 from registry.sheet_fields import ACTIVITY_FIELDS
+from web.sheet_margins import SheetCells, read_sheet
 
 
 class ActivityEntry(FiledEntry[ActivityVersion]):
-    sheet_code = sheets.CODE
     register_name = "業務登録"
     list_page = "activity_list"
     content_page = "view_activity"
     comment_column = "activity_version"
 
+    def __init__(self, pk: int, reader: User) -> None:
+        # Few activities have these, so the query of the versions says which are worth reading.
+        self._rare_parts = {
+            "has_forms": CollectingForm.history.filter(version__activity=pk),
+            "has_transfers": ActivityTransfer.history.filter(activity=pk),
+            "has_scans": ActivityScan.history.filter(version__activity=pk),
+        }
+        versions = in_sight(sheets.printable().filter(activity=pk), reader)
+        flags = {name: Exists(history) for name, history in self._rare_parts.items()}
+        super().__init__(pk, list(versions.annotate(**flags)), reader)
+
     def histories(self) -> list[QuerySet]:
-        return [
-            ActivityVersion.history.filter(activity=self.pk),
-            Activity.history.filter(id=self.pk),
-            CollectingForm.history.filter(version__activity=self.pk),
-            ActivityTransfer.history.filter(activity=self.pk),
-            ActivityScan.history.filter(version__activity=self.pk),
-        ]
+        parts = [history for name, history in self._rare_parts.items() if getattr(self.versions[0], name)]
+        return [ActivityVersion.history.filter(activity=self.pk), Activity.history.filter(id=self.pk), *parts]
+
+    def sheet(self, version: ActivityVersion, today: date) -> SheetCells:
+        sheets.complete([version], today)
+        return read_sheet(sheets.CODE, version)
 
     def fields(self, shown: ActivityVersion) -> list[TracedField]:
         as_stored = [field for field in ACTIVITY_FIELDS if field.name not in ("number_as_printed", "registered_on")]

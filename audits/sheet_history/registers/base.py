@@ -8,7 +8,7 @@ from typing import Generic, TypeVar
 
 from django.db.models import QuerySet
 
-from audits.sheet_history.approvals import Request, plan_requests
+from audits.sheet_history.approvals import PLAN_ACCEPTANCES, Request, plan_requests
 from audits.sheet_history.fields import TracedField
 from audits.sheet_history.writes import Write, read_writes
 from history.versions import VersionModel
@@ -38,7 +38,6 @@ class Comment:
 class Entry(ABC, Generic[Version]):
     """`versions` are those that the reader may see."""
 
-    sheet_code: str
     register_name: str
     list_page: str
 
@@ -68,7 +67,10 @@ class Entry(ABC, Generic[Version]):
     def title(self, version: Version) -> str:
         return str(version)
 
-    def requests(self) -> list[Request]:
+    def requests(self, actions: set[str]) -> list[Request]:
+        """Return the requests behind those `actions` that its history has."""
+        if actions.isdisjoint(PLAN_ACCEPTANCES):
+            return []
         key = timeline_of(self.versions[0]).key(self.versions[0])
         return list(plan_requests(read_writes(PlanChange.history.filter(members__icontains=f'"{key}'))))
 

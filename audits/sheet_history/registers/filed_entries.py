@@ -1,7 +1,6 @@
 """What activities and files have in common."""
 
 from collections.abc import Iterator, Sequence
-from datetime import date
 from functools import partial
 from typing import TypeVar
 
@@ -15,11 +14,9 @@ from audits.sheet_history.writes import read_writes
 from file_register.models import CellComment
 from organization import rules
 from organization.models import User
-from printing import sheets
 from registry.models import CustomField, FiledVersion
 from registry.models.custom_fields import defined_fields
 from registry.sheet_fields import EntryField
-from web.sheet_margins import SheetCells, read_sheet
 
 Filed = TypeVar("Filed", bound=FiledVersion)
 _OF_EACH_VERSION = ("starts_on", "abolished_on", "has_my_number")
@@ -39,15 +36,6 @@ class FiledEntry(Entry[Filed]):
         if version.valid_from and not version.in_force(timezone.localdate()):
             return f"{url}?as_of={version.valid_from}"
         return url
-
-    def sheet(self, version: Filed, today: date) -> SheetCells | None:
-        sheet = sheets.get(self.sheet_code)
-        printable = sheet.queryset().filter(pk=version.pk).first()
-        if printable is None:
-            return None
-        if sheet.complete:
-            sheet.complete([printable], today)
-        return read_sheet(self.sheet_code, printable)
 
     def comments(self) -> list[Comment]:
         versions = type(self.versions[0]).objects.filter(pk__in=[version.pk for version in self.versions])

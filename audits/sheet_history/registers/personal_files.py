@@ -2,6 +2,7 @@
 
 from collections.abc import Iterator
 from dataclasses import replace
+from datetime import date
 from functools import partial
 
 from django.db.models import QuerySet
@@ -19,10 +20,10 @@ from file_register.models import (
     PublicEntry,
 )
 from file_register.sheet_fields import FILE_FIELDS
+from web.sheet_margins import SheetCells, read_sheet
 
 
 class FileEntry(FiledEntry[PersonalFileVersion]):
-    sheet_code = sheets.CODE
     register_name = "個人情報ファイル"
     list_page = "personal_file_list"
     content_page = "view_personalfile"
@@ -38,6 +39,9 @@ class FileEntry(FiledEntry[PersonalFileVersion]):
             PublicEntry.history.filter(file=self.pk),
             PersonalFileScan.history.filter(version__in=versions),
         ]
+
+    def sheet(self, version: PersonalFileVersion, today: date) -> SheetCells | None:
+        return read_sheet(sheets.CODE, version) if sheets.has_sheet(version) else None
 
     def fields(self, shown: PersonalFileVersion) -> list[TracedField]:
         return [

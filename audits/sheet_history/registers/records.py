@@ -7,7 +7,7 @@ from functools import partial
 from django.db.models import QuerySet
 from django.urls import reverse
 
-from audits.sheet_history.approvals import Request, renewal_requests
+from audits.sheet_history.approvals import RENEWALS, Request, renewal_requests
 from audits.sheet_history.fields import Snapshot, TracedField, column
 from audits.sheet_history.registers.base import Comment, Entry, PageLink
 from audits.sheet_history.writes import Write, read_writes
@@ -28,7 +28,6 @@ class RecordEntry(Entry[RecordVersion]):
     def __init__(self, kind: RecordKind, versions: Sequence[RecordVersion]) -> None:
         super().__init__(versions)
         self.kind = kind
-        self.sheet_code = kind.sheet_code
         self.register_name = kind.label
         self.list_page = kind.list_page
         self._column = str(kind.model._meta.model_name)
@@ -75,11 +74,11 @@ class RecordEntry(Entry[RecordVersion]):
         return version.shown_title
 
     def sheet(self, version: RecordVersion, today: date) -> SheetCells:
-        return read_sheet(self.sheet_code, version)
+        return read_sheet(self.kind.sheet_code, version)
 
-    def requests(self) -> list[Request]:
-        requests = super().requests()
-        if self.kind is OUTSOURCING:
+    def requests(self, actions: set[str]) -> list[Request]:
+        requests = super().requests(actions)
+        if actions.intersection(RENEWALS):
             lines = RenewalLine.history.filter(record__in=[version.pk for version in self.versions])
             requests += renewal_requests(read_writes(lines, RenewalBatch.history.filter(id__in=lines.values("batch"))))
         return requests

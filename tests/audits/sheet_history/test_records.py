@@ -24,6 +24,8 @@ from records.register.services.reversals import undo_contract
 from records.review.services.comments import Place, comment_on_proposal
 from records.sheets.kinds import KINDS, LINKAGE, OUT_OF_PURPOSE
 from records.states import Route
+from registry.coming import Plan
+from registry.plans import services as plans
 from registry.transfers.services import transfer_activity
 from tests.audits.sheet_history.pages import HistoryPage, history_of
 from tests.ending import end_transaction
@@ -260,6 +262,17 @@ def test_the_approver_of_a_paper_approval_is_not_the_officer_who_typed_it(ward):
         assert "紙の課長決裁" in history_of(version, ward.auditor).cell(cell).panel[0].partition(" 承認 ")[2]
 
 
+def test_a_moved_day_has_the_approval_of_its_request(ward, travel):
+    travel(date(2023, 9, 1))
+    record = accept(ward, drafted(ward, linked_on="R5.10.1"))
+    request = plans.submit_plan_change(Plan(record, CHANGE_DAY), on=date(2023, 11, 1), reason="延期", actor=ward.clerk)
+    travel(date(2023, 9, 5))
+    plans.accept_plan_change(plans.approve_plan_change(request, actor=ward.head), actor=ward.office)
+    page = history_of(record, ward.auditor)
+    assert page.added == ["令和5年11月1日"]
+    assert page.panel[0].endswith("理由 延期 入力 収納課 起案者 R5.9.1 承認 収納課 承認者 R5.9.5")
+
+
 def test_two_corrections_stay_two_lines_and_cost_no_query(ward):
     record = accept(ward, change(ward, accept(ward, drafted(ward)), purpose="改めた目的"))
     client = history_of(record, ward.auditor).client
@@ -270,7 +283,7 @@ def test_two_corrections_stay_two_lines_and_cost_no_query(ward):
             page = HistoryPage(client, history_url(record))
         counts.append(len(queries))
     assert page.added == ["丙", "乙", "甲"]
-    assert counts[0] == counts[-1] <= 20
+    assert counts[0] == counts[-1] <= 15
 
 
 def test_a_day_without_a_version_and_a_day_that_is_none_are_named(ward):

@@ -5,11 +5,13 @@ from dataclasses import dataclass
 from datetime import datetime
 
 from audits.sheet_history.writes import Write
+from history.call_offs import CALL_OFF_START
 from organization import paper_approvals
 from registry.coming import LATE_ACTIONS
+from registry.plans.services import CALL_OFF, MOVE
 
 RENEWALS = ("approve_renewal", "submit_renewal")
-PLAN_ACCEPTANCES = ("accept_plan_change", *LATE_ACTIONS)
+PLAN_ACCEPTANCES = (MOVE, CALL_OFF, CALL_OFF_START, *LATE_ACTIONS)
 _OWN_WORK = ("submit_proposal", "submit_renewal")
 
 

@@ -80,7 +80,7 @@ def test_each_of_the_auditors_five_questions_takes_at_most_three_pages(ward):
         assert walk.loads - home <= 3
 
     def open_the_history():
-        open_from_the_menu(page, "電算結合")
+        walk.start("電算結合")
         follow(main.locator(f"a[href='{first}']"))
         follow(main.get_by_role("link", name="変更履歴", exact=True))
 

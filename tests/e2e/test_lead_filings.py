@@ -98,6 +98,7 @@ def test_an_activity_with_its_file_is_published_in_fourteen_screens_and_changed_
 def test_the_comments_of_a_return_are_answered_on_their_cells(ward, has_scripts):
     def check(page):
         if has_scripts:
+            page.evaluate("scrollTo(0, 0)")  # axe takes a link that is scrolled under the top bar for too small
             assert axe_findings(page) == []
 
     department = Department.objects.get(name="収納課", valid_to=None)

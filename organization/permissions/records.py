@@ -90,7 +90,7 @@ RECORDS = {
     "find_procedures": page("手続を始める", Role.CLERK, Role.HEAD, reverse="withdraw_proposal"),
     "resume_proposal": Rule("案件の入力の再開", _SEE_PROPOSAL),
     "answer_questions": Rule("質問への回答", _WRITE, only=EDITS),
-    "open_sheet": Rule("下書きの記録票の確認", _WRITE, only=READS),
+    "open_sheet": Rule("下書きの記録票の確認", _WRITE),
     "answer_cell": Rule("記録票の欄の変更", _WRITE, only=EDITS),
     "edit_proposal": Rule("案件の編集", {**_WRITE, Role.SYSTEM: ward(DRAFT)}, only=EDITS),
     # The number comes from the ward's document system, before or after the decision.

@@ -5,6 +5,7 @@ from datetime import date
 
 from django import forms
 from django.http import QueryDict
+from django.utils.html import escape
 
 from common.forms import WardForm
 from common.wareki import PartialDate, format_date
@@ -16,6 +17,7 @@ from records.interview.script import Question
 from records.models import RecordVersion
 from records.models.grounds import NumberData, SensitiveData
 from records.register.services.revisions import UNTOUCHED
+from records.review.comparing import text_of
 from records.sheets import data_categories
 from web.forms import day_box, text_box, token_field
 from web.interview import CHIPS
@@ -39,6 +41,7 @@ class CellForm:
             questions.append(categories)
         self.page = PageForm(data, record, questions, cell=topic.cell, records=records, fills_earlier=True)
         self.form = self.page.form
+        self.form.needed -= {question.key for question in self.page.choices}
         if self.has_items:
             self._ask_categories()
 
@@ -102,7 +105,8 @@ class ChangeForm(CellForm):
         if self.has_period:
             for name in _FIRST_DAYS:
                 self.form.initial[name] = format_date(day) if day and getattr(record, name) else ""
-                self.form[name].help_text = _FROM_THIS_DAY
+                present = f"現在の記載：{text_of(record, name)}" if getattr(record, name) else ""
+                self.form[name].help_text = _FROM_THIS_DAY + escape(present)
         else:
             fields["starts_on"] = day_box("変更する日", initial=day, help_text=_FROM_THIS_DAY)
         fields["reason"] = text_box("変更の理由", rows=2)
@@ -134,6 +138,8 @@ class ChangeForm(CellForm):
     def is_valid(self) -> bool:
         if super().is_valid() and not (self.changed_values or self.changed_answers):
             self.form.add_error(None, UNTOUCHED)
+        elif self.form.is_valid() and self.starts_on is None:
+            self.form.add_error("period_from", "変更後の内容になる日を入力してください。")
         return self.form.is_bound and not self.form.errors
 
 

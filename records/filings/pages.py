@@ -60,12 +60,14 @@ class FilingPage:
 
     def _tabs(self) -> list[SheetTab]:
         kinds = Counter(type(record) for record in self.records)
+        titles = Counter(record.shown_title for record in self.records)
         waiting = Counter(comment.sheet_number for comment in self.open)
         tabs = []
         for number, record in enumerate(self.records, start=1):
             label = kind_of(record).label
             if kinds[type(record)] > 1:
-                label = f"{number}　{kind_of(record).short}「{record.shown_title}」"
+                name = record.shown_title if titles[record.shown_title] == 1 else str(record)
+                label = f"{number}　{kind_of(record).short}「{name}」"
             if record.is_end:
                 label += "（終了）"
             tabs.append(SheetTab(number, label, waiting[number], bool(missing_fields(record)), self._is_mended(record)))

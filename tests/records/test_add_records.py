@@ -94,7 +94,7 @@ class TestAnEmptyDraft:
         chosen = {"kind": kind.code, "activities": [activity.pk for activity in activities], "token": token()}
         added = client.post(reverse("add_record", args=[proposal.pk]), chosen)
         first = proposal.records()[0]
-        assert added.headers["Location"] == reverse("answer_questions", args=[kind, first.pk, "purpose"])
+        assert added.headers["Location"] == reverse("edit_record", args=[kind, first.pk])
         ensure_criteria()
         values = VALUES[kind.code] | ({"providing_department": section("区立中学校")} if kind is OUT_OF_PURPOSE else {})
         typed = {name: getattr(value, "pk", value) for name, value in values.items() if value is not None}

@@ -196,6 +196,17 @@ def test_a_change_of_the_items_takes_the_cell_the_categories_the_day_and_the_rea
     assert again.url == reverse("request_approval", args=[draft.proposal_id])
 
 
+@pytest.mark.sweep
+@pytest.mark.parametrize("code", KINDS)
+def test_every_link_of_an_accepted_sheet_asks_for_a_change_and_takes_none_untouched(code):
+    record = made.the_record(made.proposal_in(Status.NOTIFIED, KINDS[code]))
+    clerk = clerk_of(record.proposal)
+    urls = clerk.open(question_url(record)).root.xpath("//main//a[contains(@href, '/revise/?')]/@href")
+    assert len(urls) > 10
+    for url in urls:
+        assert press(clerk, clerk.open(url), "変更の案件を作成", **WHEN_AND_WHY).status == 422, url
+
+
 def test_a_change_that_is_refused_leaves_no_draft():
     record = contract()
     clerk = clerk_of(record.proposal)

@@ -46,7 +46,10 @@ FINAL_WITHOUT_CAUSE = {
     "load_demo": "the samples are for a database that is thrown away",
 }
 # Edits that a state follows.
-MOVES_A_STATE = {"edit_documents": "a request is decided once no undecided document is left; remove_outcome opens it"}
+MOVES_A_STATE = {
+    "edit_documents": "a request is decided once no undecided document is left; remove_outcome opens it",
+    "answer_cell": "a comment is answered once its cell changes; the proposal stays a draft",
+}
 
 
 def routes(patterns=None):

@@ -88,8 +88,10 @@ def test_every_action_that_approves_is_declared_or_an_exception():
 
 
 def form_source(template):
-    """Of the nearest template in the line of `extends` that has a form to post."""
+    """Of the nearest template in the line of `extends` that has a form to post, or includes its next step."""
     source = get_template(template).template.source
+    if next_step := re.search(r'include "([\w/]+/_next\w*\.html)"', source):
+        return form_source(next_step[1])
     return source if 'method="post"' in source else form_source(re.search('extends "(.+?)"', source)[1])
 
 

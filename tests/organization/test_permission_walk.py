@@ -31,6 +31,7 @@ WITHOUT_PAGE = {
     "unschedule_proposal": "the agenda of a meeting does it",
     "report_instead": "the agenda of a meeting does it",
     "record_outcome": "the page 進行 (run_meeting) takes it",
+    "read_cell_comments": "a part of activity_history and personal_file_history",
     "inspect_file": "only the system does it, when a file is uploaded or is to go out",
     "keep_templates": "only the system does it, when it takes a sheet over from paper with its blank dates",
 }

@@ -2,6 +2,7 @@
 
 from dataclasses import dataclass, replace
 from functools import cached_property
+from typing import cast
 
 from django.http import Http404
 from django.utils import timezone
@@ -173,7 +174,7 @@ def first_comment_url(version: Version) -> str:
 
 
 def _baseline(version: Version) -> Version | None:
-    return None if version.status == ActivityStatus.REGISTERED else version.replaces
+    return None if version.status == ActivityStatus.REGISTERED else cast(Version | None, version.replaces)
 
 
 def _read(version: Version, has_files: bool) -> SheetCells:

@@ -1,6 +1,7 @@
 """Saves one cell through the services of the interview and of a 変更."""
 
 from datetime import date
+from typing import cast
 from uuid import UUID
 
 from django.db import transaction
@@ -29,8 +30,9 @@ class OtherVersion(DomainError):
 
     def __init__(self, version: RecordVersion) -> None:
         self.version = version
+        first_day = format_date(cast(date, version.valid_from))
         super().__init__(
-            f"変更する日には、{format_date(version.valid_from)}からの記録票が有効で、この欄の記載が異なります。"
+            f"変更する日には、{first_day}からの記録票が有効で、この欄の記載が異なります。"
             "その記載に合わせて入力を見直し、もう一度ボタンを押してください。"
         )
 

@@ -2,6 +2,8 @@
 
 from collections.abc import Collection, Iterator, Sequence
 from dataclasses import dataclass
+from datetime import date
+from typing import cast
 
 from common.wareki import format_date
 from records.filings.links import question_url
@@ -63,7 +65,7 @@ class UnprintedAnswers:
     def _end(self) -> list[UnprintedAnswer]:
         url = question_url(self.record)
         return [
-            UnprintedAnswer("終了する日", format_date(self.record.ends_on), url, []),
+            UnprintedAnswer("終了する日", format_date(cast(date, self.record.ends_on)), url, []),
             UnprintedAnswer("終了の理由", self.record.end_reason, url, []),
         ]
 

@@ -1,5 +1,6 @@
 """A 変更 starts on the accepted sheet: choose a cell, then give its answer, the day and the reason."""
 
+import builtins
 from copy import copy
 from datetime import date
 
@@ -66,7 +67,7 @@ class ReviseRecordView(RecordFormView):
             return record.valid_to
         return record.valid_from if record.valid_from and record.valid_from > self.today else None
 
-    def get(self, request: HttpRequest, *args: object, **kwargs: object) -> HttpResponse:
+    def get(self, request: HttpRequest, *args: builtins.object, **kwargs: builtins.object) -> HttpResponse:
         if current_version(self.object) != self.object:
             return super().get(request, *args, **kwargs)
         try:
@@ -75,7 +76,7 @@ class ReviseRecordView(RecordFormView):
             return self._show_sheet(refusal)
         return self._ask(None, self.topic) if self.topic else self._show_sheet(None)
 
-    def post(self, request: HttpRequest, *args: object, **kwargs: object) -> HttpResponse:
+    def post(self, request: HttpRequest, *args: builtins.object, **kwargs: builtins.object) -> HttpResponse:
         if self.topic and "lock" in request.POST:
             return self._ask(request.POST, self.topic)
         return super().post(request, *args, **kwargs)
@@ -143,7 +144,7 @@ class ReviseRecordView(RecordFormView):
         messages.success(self.request, self.success_message)
         return go_to_cell(self.request, cell_url(self.user, proposal, 1, asked.topic.cell))
 
-    def _turn_to(self, version: RecordVersion, asked: ChangeForm) -> dict[str, object]:
+    def _turn_to(self, version: RecordVersion, asked: ChangeForm) -> dict[str, builtins.object]:
         """Show that version's wording beside what was typed, and send the form to it next time."""
         data = self.request.POST.copy()
         data["lock"] = str(version.lock)

@@ -1,21 +1,13 @@
 """The letters that a string of a PDF font stands for, and the room each takes. pdfminer.six reads the font."""
 
-import logging
-from decimal import Decimal
 from typing import Any, NamedTuple
 
 import pikepdf
 from pdfminer.pdffont import PDFUnicodeNotDefined
-from pdfminer.pdfinterp import PDFResourceManager
-from pdfminer.pdftypes import PDFStream
-from pdfminer.psexceptions import PSException
-from pdfminer.psparser import LIT
 
 from files.redaction.marks import transformed
+from printing.uploads.fonts import codes_of, read_font
 
-# Its log quotes words of the page.
-logging.getLogger("pdfminer").setLevel(logging.CRITICAL)
-_UNREAD = frozenset({"/Resources", "/CharProcs", "/Filter", "/DecodeParms"})
 _DEEPEST = -0.25  # em; some fonts declare a descent that would reach into the next line
 _NARROWEST = 0.2
 UNKNOWN = "\ufffd"
@@ -34,17 +26,14 @@ class Font:
     """Raises ValueError for a font that cannot be read."""
 
     def __init__(self, spec: Any) -> None:
-        try:
-            self._font: Any = PDFResourceManager(caching=False).get_font(None, _converted(spec))
-        except PSException as error:
-            raise ValueError(str(error)) from error
+        self._font: Any = read_font(spec)
         self._spec = spec
         self._glyphs: dict[int, Glyph] = {}
         self.is_vertical: bool = self._font.is_vertical()
 
     def glyphs(self, string: bytes) -> list[Glyph]:
-        """The glyphs of a string. With an unknown CMap, each two bytes are taken for one."""
-        codes = list(self._font.decode(string)) or [-1] * (len(string) // 2)
+        """The glyphs of a string."""
+        codes = codes_of(self._font, string)
         for code in set(codes) - self._glyphs.keys():
             self._glyphs[code] = self._glyph(code)
         return [self._glyphs[code] for code in codes]
@@ -77,18 +66,3 @@ class Font:
                     return (box.x0, box.y0, box.x1, box.y1) if box.area else None
             at += 1
         return None
-
-
-def _converted(item: Any) -> Any:
-    """A pikepdf object as pdfminer's."""
-    if isinstance(item, pikepdf.Stream):
-        return PDFStream(_converted(item.stream_dict), item.read_bytes())
-    if isinstance(item, pikepdf.Dictionary):
-        return {key[1:]: _converted(value) for key, value in item.items() if key not in _UNREAD}
-    if isinstance(item, pikepdf.Array):
-        return [_converted(part) for part in item]
-    if isinstance(item, pikepdf.Name):
-        return LIT(bytes(item)[1:].decode("latin-1"))
-    if isinstance(item, pikepdf.String):
-        return bytes(item)
-    return float(item) if isinstance(item, Decimal) else item

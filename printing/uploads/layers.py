@@ -6,11 +6,13 @@ from itertools import chain
 import pikepdf
 from pikepdf import Array, ContentStreamInlineImage, ContentStreamInstruction, Dictionary, Name, Object, Operator
 
+from printing.uploads.text_gaps import TEXT_OPERATORS, TextState
+
 Instruction = ContentStreamInstruction | ContentStreamInlineImage
 
 _PATH = frozenset({"m", "l", "c", "v", "y", "h", "re", "W", "W*"})
 _PATH_ENDS = frozenset({"f", "F", "f*", "B", "B*", "b", "b*", "S", "s", "n"})
-_PAINTS = (_PATH_ENDS - {"n"}) | {"Tj", "TJ", "'", '"', "Do", "sh", "INLINE IMAGE"}
+_PAINTS = (_PATH_ENDS - {"n"}) | {"Do", "sh", "INLINE IMAGE"}
 _MARKERS = frozenset({"BMC", "BDC", "EMC", "MP", "DP"})
 # Pages often share one list of resources, so a page would carry the content of other pages and of hidden layers.
 _CONTENT_RESOURCES = ("/XObject", "/Pattern", "/Properties")
@@ -85,7 +87,14 @@ class LayerFilter:
         kept: list[Instruction] = []
         hidden: list[Instruction] = []
         had_hidden = False
+        text = TextState(resources)
         for instruction, is_hidden in self._classify(owner, resources):
+            if isinstance(instruction, ContentStreamInstruction):
+                text.follow(instruction)
+                if is_hidden and str(instruction.operator) in TEXT_OPERATORS:
+                    hidden.extend(text.gap_for(instruction))
+                    had_hidden = True
+                    continue
             if is_hidden:
                 hidden.append(instruction)
                 had_hidden |= str(instruction.operator) in _PAINTS
@@ -169,7 +178,7 @@ def _used_resources(instructions: Iterable[Instruction], resources: Object) -> D
 
 
 def _state_changes(hidden: Iterable[Instruction]) -> Iterator[Instruction]:
-    """Hidden content paints nothing, but its colours, clips and line feeds still hold for what follows."""
+    """Hidden content paints nothing, but its colours, clips and gaps still hold for what follows."""
     path: list[Instruction] = []
     for instruction in hidden:
         operator = str(instruction.operator)
@@ -180,7 +189,5 @@ def _state_changes(hidden: Iterable[Instruction]) -> Iterator[Instruction]:
                 yield from path
                 yield ContentStreamInstruction([], Operator("n"))
             path = []
-        elif operator in ("'", '"'):
-            yield ContentStreamInstruction([], Operator("T*"))
         elif operator not in _PAINTS | _MARKERS:
             yield instruction

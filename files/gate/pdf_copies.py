@@ -7,21 +7,29 @@ from pathlib import Path
 import pikepdf
 
 from files.gate.findings import Concealed, Concealment, picture_pages
-from files.redaction.flattening import flatten, refuse_marked
+from files.redaction.canvas import drop_font_bitmaps
+from files.redaction.covering import UNEVEN_BAR, UNSEEN_TEXT, Sheet
+from files.redaction.flattening import flatten, refuse_marked, refuse_see_through
+from files.redaction.interpreter import Painting
+from printing.uploads import frames
 from printing.uploads.pages import to_bytes
+
+_ANY_SHEET = [0, 0, 14400, 14400]  # points
 
 
 def make_copy(name: str, content: bytes, shown: bytes, findings: Sequence[Concealed], folder: Path) -> bytes:
     """Copy `shown`, the pages of the upload `content`. Raises FileRefused where a picture would leak too."""
     with pikepdf.open(BytesIO(content)) as original:
         refuse_marked(name, original)
+    refuse_see_through(name, _pages_with(UNEVEN_BAR, findings))
     with pikepdf.open(BytesIO(shown)) as copy:
         numbers = _pages_to_flatten(findings, len(copy.pages))
         if not numbers:
             return shown
+        _erase_pale_letters(copy, shown, _pages_with(UNSEEN_TEXT, findings))
         source = folder / "concealing.pdf"
         _save_only(copy, numbers, source)
-        flattened = flatten(name, source, folder, colour=True, is_limited=True)
+        flattened = flatten(name, source, folder, colour=True, is_limited=True, allows_shades=True)
         with pikepdf.open(flattened.pdf) as pictures:
             for number in numbers:
                 _replace(copy, copy.pages[number - 1], pictures, pictures.pages[number - 1])
@@ -32,6 +40,26 @@ def _pages_to_flatten(findings: Sequence[Concealed], count: int) -> list[int]:
     if any(finding.kind == Concealment.UNEXAMINED for finding in findings):
         return list(range(1, count + 1))
     return picture_pages(findings)
+
+
+def _pages_with(words: str, findings: Sequence[Concealed]) -> list[int]:
+    return sorted({finding.page for finding in findings if finding.page and words in finding.what})
+
+
+def _erase_pale_letters(copy: pikepdf.Pdf, shown: bytes, numbers: list[int]) -> None:
+    """A picture would keep a nearly white name, and nobody looks at the copy before it goes out."""
+    with pikepdf.open(BytesIO(shown)) as drawn:
+        drop_font_bitmaps(drawn)
+        for number in numbers:
+            page = drawn.pages[number - 1]
+            painting = Painting.of(page, drawn, {})
+            boxes = Sheet(number, page, painting).pale_letters()
+            patches = "".join(f"{box.x0:f} {box.y0:f} {box.width:f} {box.height:f} re f\n" for box in boxes)
+            if patches:
+                cover = copy.make_stream(f"1 g {patches}".encode(), Subtype=pikepdf.Name.Form, BBox=_ANY_SHEET)
+                target = copy.pages[number - 1]
+                content = (frames.content_as_form(copy, target), pikepdf.Matrix())
+                frames.replace_content(copy, target, [content, (cover, pikepdf.Matrix(painting.matrix).inverse())])
 
 
 def _save_only(pdf: pikepdf.Pdf, numbers: list[int], path: Path) -> None:

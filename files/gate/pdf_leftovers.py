@@ -10,6 +10,7 @@ import pikepdf
 
 from files.gate.findings import Concealed, Concealment
 from files.redaction import objects
+from files.redaction.duplicates import duplicates
 from files.redaction.telling import folded, is_read
 from printing.uploads.layers import members
 
@@ -48,7 +49,8 @@ def _undrawn(pdf: pikepdf.Pdf, annotations: list[pikepdf.Object]) -> set[objects
     attached = [file.obj for file in pdf.attachments.values()]
     known = objects.Drawn(pdf).numbers | objects.below([*annotations, *thumbnails, *attached])
     streams = (item for item in pdf.objects if isinstance(item, pikepdf.Stream) and item.objgen not in known)
-    return {stream.objgen for stream in streams if _is_image(stream) or _WRITES_TEXT.search(stream.read_bytes())}
+    left_over = [stream for stream in streams if _is_image(stream) or _WRITES_TEXT.search(stream.read_bytes())]
+    return {stream.objgen for stream in left_over} - duplicates(pdf, left_over, known)
 
 
 def _is_image(item: object) -> bool:

@@ -10,6 +10,7 @@ from PIL import ImageStat
 from files.blackout.undrawn import annotation_content
 from files.gate import pdf_leftovers
 from files.gate.findings import Concealed, Concealment, on_page
+from files.redaction.canvas import drop_font_bitmaps
 from files.redaction.covering import Sheet
 from files.redaction.findings import Box, Finding, Hidden
 from files.redaction.glyphs import UNKNOWN, Font
@@ -63,6 +64,7 @@ def find(content: bytes, shown: ShownPages, folder: Path) -> list[Concealed]:
     texts = []
     with pikepdf.open(BytesIO(content)) as original, pikepdf.open(BytesIO(shown.content)) as drawn:
         layers = Layers(original)
+        drop_font_bitmaps(drawn)
         for number, page in enumerate(list(drawn.pages), 1):
             examined = _Page(number, page, Painting.of(page, drawn, fonts))
             found.extend(examined.concealed())

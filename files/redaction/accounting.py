@@ -12,6 +12,7 @@ from typing import Any
 import pikepdf
 
 from files.redaction import objects, telling
+from files.redaction.duplicates import duplicates
 from files.redaction.findings import Finding, Hidden
 from files.redaction.parts import count_values
 from files.redaction.picture_headers import in_pictures
@@ -45,7 +46,9 @@ def unaccounted(pdf: pikepdf.Pdf, shown: str) -> Iterator[Finding]:
         yield Finding(Hidden.REMOVED_PAGE, f"削除したページの内容がファイルに残っています（{len(removed)}ページ）")
     reported |= objects.below(removed)
     streams = [item for item in pdf.objects if isinstance(item, pikepdf.Stream) and item.objgen not in reported]
-    undrawn = Counter(_kind(item) for item in streams if item.objgen not in drawn and _holds_content(item, pdf))
+    left_over = [item for item in streams if item.objgen not in drawn and _holds_content(item, pdf)]
+    harmless = duplicates(pdf, left_over, drawn)
+    undrawn = Counter(_kind(item) for item in left_over if item.objgen not in harmless)
     for kind, count in sorted(undrawn.items()):
         yield Finding(Hidden.UNDRAWN, f"どのページにも表示されない{kind}が残っています（{count}件）")
     yield from in_pictures(pdf, (item for item in streams if item.objgen in drawn))

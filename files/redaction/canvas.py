@@ -10,6 +10,7 @@ import pikepdf
 from pikepdf import Dictionary, Name
 from PIL import Image
 
+from files.redaction import objects
 from files.redaction.findings import Box
 from files.redaction.interpreter import Painting
 from files.redaction.marks import Content, Segment
@@ -18,6 +19,21 @@ from files.redaction.rasters import Place
 MARGIN = 15.0  # points, 5 mm: so much around the sheet is drawn too
 _LONGEST = 2400  # dots of the longer side at 100 dpi, however large the sheet is
 _FAR = 100_000
+
+
+def drop_font_bitmaps(pdf: pikepdf.Pdf) -> None:
+    """Make poppler draw letters from their outlines, by renaming the index of each embedded font's bitmaps.
+
+    Without anti-aliasing it prefers the bitmaps that ＭＳ 明朝 has for small sizes, and then draws no bold text.
+    """
+    for item in objects.dictionaries(pdf):
+        program = item.get("/FontFile2")
+        if not isinstance(program, pikepdf.Stream):
+            continue
+        data = program.read_bytes()
+        directory_end = 12 + 16 * int.from_bytes(data[4:6])
+        if b"EBLC" in data[:directory_end]:
+            program.write(data.replace(b"EBLC", b"EBLX", 1))
 
 
 @dataclass(frozen=True)

@@ -5,20 +5,25 @@ from collections import defaultdict
 from collections.abc import Iterator
 from dataclasses import dataclass
 from functools import cached_property
+from itertools import pairwise
 from typing import Any
 from urllib.parse import unquote
 
 import pikepdf
 
-from files.redaction import scans
+from files.redaction import rasters, scans
 from files.redaction.canvas import MARGIN, Canvas
 from files.redaction.findings import Box, Finding, Hidden
 from files.redaction.interpreter import Painting
 from files.redaction.marks import Kind, Mark, Piece, around, transformed
 from files.redaction.objects import is_hidden
+from files.redaction.shadows import is_decoration
 from files.redaction.telling import folded, has_unread_words, is_read
 from files.redaction.visibility import Visibility
 
+UNSEEN_TEXT = "見えない文字があります"
+UNEVEN_BAR = "画像の中の墨塗りに濃淡あり。文字が透けていれば塗り直しが必要"
+_PALE = 225  # of 255
 _HALF = 0.5  # a letter is under something when that much of it is
 _WHOLE = 0.8  # of the sheet: a scan
 _SMALLEST = 20.0  # square points; what is smaller is a dot or a rule
@@ -26,6 +31,7 @@ _SHRUNK, _PIXELS = 9.0, 20_000  # points: nobody sees what so many pixels show i
 # A link opens a page, a widget is a box of a form (its value is told apart), a pop-up belongs to its comment.
 _HARMLESS = frozenset({"/Link", "/Widget", "/Popup"})
 _WEB = re.compile(r"https?://[^/]+\.[a-z]{2,}([:/?#].*)?", re.IGNORECASE)  # no file, and no bare host
+_STOPS = frozenset(".,:．，：、。・･､｡ﾞﾟ゛゜")
 _ENCLOSING = frozenset("○◯〇□△◇◎_＿-－‐―—─=＝￣‾/／.,、。・ﾞﾟ゛゜")  # a letter is read in spite of these
 
 
@@ -57,6 +63,14 @@ class Sheet:
     def text(self) -> str:
         """What everybody reads on it."""
         return "".join(one.text for one in self._there if one not in self._hidden)
+
+    def pale_letters(self) -> Iterator[Box]:
+        """The places of hidden letters that leave a trace on pale paper, which more contrast would make legible."""
+        for letter in self._there:
+            if letter in self._hidden and letter not in self._unpainted:
+                part = self._visibility.page.crop(self._canvas.place(letter.box))
+                if rasters.spread(part) and rasters.below(part, _PALE).getbbox() is None:
+                    yield letter.box
 
     def _at(self, box: Box | None, kind: Hidden, what: str) -> Finding:
         return Finding(kind, what, self.number, box, self._seen.y1)
@@ -119,9 +133,12 @@ class Sheet:
             else:
                 read += 1
         for cover, letters in places.items():
+            if self._is_touched_stop(letters):
+                continue
             count = f"{len(letters)}文字"
             if isinstance(cover, int):
-                kind, what = Hidden.UNSEEN, f"見えない文字があります（文字認識の結果、地と同じ色、透明など、{count}）"
+                kind = Hidden.UNSEEN
+                what = f"{UNSEEN_TEXT}（文字認識の結果、地と同じ色、透明など、{count}）"
             elif cover.is_annotation:
                 kind, what = Hidden.UNDER_ANNOTATION, f"入力欄やリンクの下に文字が残っています（{count}）"
             elif cover.image is not None:
@@ -129,6 +146,14 @@ class Sheet:
             else:
                 kind, what = Hidden.UNDER_FILL, f"塗りつぶしの下に文字が残っています（{count}）"
             yield self._at(around(letters), kind, what)
+
+    def _is_touched_stop(self, letters: list[Piece]) -> bool:
+        """A ring, a rule or the next letter is enough to hide a full stop between letters that are read."""
+        if any(letter.text not in _STOPS for letter in letters):
+            return False
+        neighbours = pairwise(self._words)
+        after_read = {letter for before, letter in neighbours if before not in self._hidden}
+        return after_read.issuperset(letters)
 
     def _cover(self, letter: Piece) -> Mark | None:
         """What was painted over a letter."""
@@ -143,8 +168,8 @@ class Sheet:
         return [one for one in pieces if one.box.area >= _SMALLEST]
 
     def _pictures(self) -> Iterator[Finding]:
-        boxes = (mark.pieces[0].box for mark in self._images)
-        beyond = [box for box in boxes if not self._seen.holds(box, MARGIN)]
+        overhanging = (mark for mark in self._images if not self._seen.holds(mark.pieces[0].box, MARGIN))
+        beyond = [mark.pieces[0].box for mark in overhanging if not is_decoration(self._canvas, mark)]
         lost = [box for box in self._visibility.images if not any(one.shared(box) >= _HALF for one in beyond)]
         for box in lost + beyond:
             what = "画像の見えない部分が、そのまま残っています（墨塗りの下、切り取った外側など）"
@@ -162,7 +187,7 @@ class Sheet:
             if box.longest < _SHRUNK and mark.image.Width * mark.image.Height > _PIXELS:
                 doubts.append((box, "極端に縮小された画像"))
             elif mark.kind is Kind.IMAGE and not mark.unmasked and scans.shows_through(mark.image, box):
-                doubts.append((None, "画像の中の墨塗りに濃淡あり。文字が透けていれば塗り直しが必要"))
+                doubts.append((None, UNEVEN_BAR))
         for place, cause in doubts:
             yield self._at(place, Hidden.UNJUDGED, f"隠れた内容の有無を判定できません（{cause}）")
 

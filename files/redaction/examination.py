@@ -22,6 +22,7 @@ from files.errors import BrokenFile, LockedFile, NeedsPassword, TooIntricate, To
 from files.examining import MAX_PAGES
 from files.redaction.accounting import unaccounted
 from files.redaction.apart import Ended, Report, apart
+from files.redaction.canvas import drop_font_bitmaps
 from files.redaction.covering import Sheet
 from files.redaction.findings import Finding, Hidden
 from files.redaction.glyphs import Font
@@ -117,6 +118,7 @@ def findings_in(
     try:
         fonts: dict[object, Font] = {}
         with pikepdf.open(BytesIO(content)) as drawn:  # takes the variants, which `pdf` must not account for
+            drop_font_bitmaps(drawn)
             for number, page in enumerate(list(drawn.pages), start=1):
                 sheet = Sheet(number, page, Painting.of(page, drawn, fonts))
                 found += sheet.findings()

@@ -44,11 +44,13 @@ def flatten(
     most_pages: int = MAX_PAGES,
     progress: Callable[[int, int], None] | None = None,
     is_limited: bool = False,
+    allows_shades: bool = False,
 ) -> Copy:
     """Make the copy of `source` in the empty `folder`, and check it. Raises UnsafeRedaction, and as `examine`.
 
     Its pages are JPEG in grey or in `colour`, or with `mono` black and white in CCITT G4.
     `is_limited` says that the caller is a limited process already, which cannot start another.
+    `allows_shades` is for JPEG pages, and means what it does in `see_through_pages`.
     """
     with opened(name, source, most_pages) as pdf:
         count = len(pdf.pages)
@@ -58,7 +60,7 @@ def flatten(
         with source.open("rb") as file:
             sheets = PdfSource(name, pdf, file)
             sizes = [sheets.size(number) if mono else None for number in range(1, count + 1)]
-    work = partial(_make_mono, source, folder) if mono else partial(_make, source, folder, colour)
+    work = partial(_make_mono, source, folder) if mono else partial(_make, source, folder, colour, allows_shades)
     try:
         if is_limited:
             see_through = work(lambda done, total: None)
@@ -69,7 +71,7 @@ def flatten(
     pages = sorted(folder.glob("page-*"))
     if see_through is None or len(pages) != count:
         raise BrokenFile(name)
-    _refuse(name, "墨塗りが透けています", "不透明な黒で塗り直", see_through)
+    refuse_see_through(name, see_through)
     with (folder / "copy.pdf").open("wb") as out:
         write_pdf(out, zip(map(Path.read_bytes, pages), sizes, strict=True), count)
     with opened(name, folder / "copy.pdf", most_pages) as copy:
@@ -81,6 +83,11 @@ def flatten(
 def refuse_marked(name: str, pdf: pikepdf.Pdf) -> None:
     """Raise UnsafeRedaction where a redaction was marked and not applied."""
     _refuse(name, "墨塗りの指定が確定していません", "墨塗りを適用して保存", _marked(pdf))
+
+
+def refuse_see_through(name: str, pages: Sequence[int]) -> None:
+    """Raise UnsafeRedaction if there are such pages."""
+    _refuse(name, "墨塗りが透けています", "不透明な黒で塗り直", pages)
 
 
 def _marked(pdf: pikepdf.Pdf) -> list[int]:
@@ -99,7 +106,7 @@ def _refuse(name: str, cause: str, remedy: str, pages: Sequence[int]) -> None:
         )
 
 
-def _make(source: Path, folder: Path, colour: bool, report: Report) -> list[int] | None:
+def _make(source: Path, folder: Path, colour: bool, allows_shades: bool, report: Report) -> list[int] | None:
     """Draw the pages, and meanwhile look for see-through boxes; returns their pages, None for an unreadable file."""
     command = [*PDFTOPPM, *([] if colour else ["-gray"]), str(source), str(folder / "page")]
     with (
@@ -108,7 +115,7 @@ def _make(source: Path, folder: Path, colour: bool, report: Report) -> list[int]
         subprocess.Popen(command, stderr=log) as drawing,  # noqa: S603
     ):
         try:
-            see_through = list(translucency.see_through_pages(source, Path(scratch)))
+            see_through = list(translucency.see_through_pages(source, Path(scratch), allows_shades=allows_shades))
         except UNREADABLE:
             drawing.kill()
             return None

@@ -25,6 +25,7 @@ _NUMBERS = {
 }  # fmt: skip
 _COLOUR_OPERATORS = {1: "g", 3: "rg", 4: "k"}
 _GRADIENTS = (2, 3)  # shading types; the others can hold a picture
+_FINE_PEN = 1.2  # points
 _TILE = 64  # pixels: a smaller image in a pattern is a hatching
 
 
@@ -204,7 +205,12 @@ class Painting:
             drawn = b"q 0.5 g %s %s Q %s" % (path, b"f*" if "*" in name else b"f", drawn)
         pieces = [one.piece(len(self.marks), pen) for one in telling or subpaths]
         kind = Kind.OUTLINE if telling else Kind.PLAIN
-        self._add(Mark(drawn, kind=kind, pieces=pieces, alone=alone, absent=absent, is_area=name in _FILLS))
+        mark = Mark(drawn, kind=kind, pieces=pieces, alone=alone, absent=absent, is_area=name in _FILLS)
+        if telling:
+            mark.course = frozenset((round(x), round(y)) for subpath in subpaths for x, y in subpath.points)
+            is_fine = not is_filled and pen < _FINE_PEN
+            mark.is_contour = is_fine and all(subpath.is_small for subpath in subpaths) and subpaths[0].is_closed
+        self._add(mark)
 
     def _image(self, image: Any, drawn: bytes) -> None:
         box = transformed(self._state.matrix, (0, 0, 1, 1))
@@ -237,7 +243,7 @@ class Painting:
                 b"3 Tr " + drawn,  # it still moves the text position
                 kind=Kind.INVISIBLE_TEXT if is_invisible else Kind.TEXT,
                 pieces=pieces,
-                alone=b"0 g 0 G %d Tr %s" % (mode % 4 == 1, drawn),
+                alone=b"0 g 0 G %d Tr %s" % (mode % 4 % 3, drawn),
                 absent=b"%d Tr %s %d Tr" % (mode | 3, drawn, mode),
             )
         )

@@ -31,18 +31,23 @@ def overlaps(marks: Sequence[Mark], canvas: Box) -> Iterator[Overlap]:
 
 
 def layers_of(marks: Sequence[Mark], found: Sequence[Overlap], least: float) -> list[list[Mark]]:
-    """Marks that overlap by the share `least` are in different layers."""
-    under: dict[Piece, list[Piece]] = defaultdict(list)
+    """Marks that overlap by the share `least` are in different layers, but for those that paint the same path."""
+    rivals: dict[int, set[int]] = defaultdict(set)
     for earlier, later, share in found:
-        if share >= least and earlier.order != later.order:
-            under[later].append(earlier)
+        if share >= least:
+            rivals[later.order].add(earlier.order)
+            rivals[earlier.order].add(later.order)
+    figures: dict[object, list[Mark]] = defaultdict(list)
+    for mark in marks:
+        figures[mark.course or mark].append(mark)
     layers: dict[int, list[Mark]] = defaultdict(list)
     numbers: dict[int, int] = {}
-    for mark in marks:
-        taken = {numbers[other.order] for piece in mark.pieces for other in under.get(piece, ())}
+    for figure in figures.values():
+        orders = [mark.pieces[0].order for mark in figure if mark.pieces]
+        taken = {numbers[rival] for order in orders for rival in rivals[order] if rival in numbers}
         number = min(set(range(len(taken) + 1)) - taken)
-        layers[number].append(mark)
-        numbers |= {piece.order: number for piece in mark.pieces[:1]}
+        layers[number].extend(figure)
+        numbers |= dict.fromkeys(orders, number)
     return list(layers.values())
 
 

@@ -54,7 +54,9 @@ class Mark(Segment):
     alone: bytes
     absent: bytes = b""
     is_area: bool = False
+    is_contour: bool = False  # a fine line around shapes of the size of letters
     is_annotation: bool = False
+    course: frozenset[Point] = frozenset()  # of an outline; its fill and its contour have the same
     image: Any = None
     unmasked: bytes = b""  # of an image with a mask
 

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
-from itertools import pairwise
+from itertools import pairwise, product
 from math import dist
 from typing import Any
 
@@ -47,10 +47,19 @@ class Subpath:
         if not self.is_curved and all(min(abs(x), abs(y)) < _STRAIGHT for x, y in steps):
             return len(steps) > 4 and (self.is_small or len(steps) > 12)
         if not _is_convex(steps):
-            return True
+            return not self._is_frame(steps)
         if not is_closed:  # a tick or an arc, unless it is a frame's rounded corner or side
             return not self.is_curved or not all(min(map(abs, step)) < _STRAIGHT for step in (steps[0], steps[-1]))
         return self.is_curved and self.is_small and not is_filled
+
+    def _is_frame(self, steps: Sequence[Point]) -> bool:
+        """A printer driver stores a rectangle's contour as a filled path, with a little knot at each corner."""
+        box = bounds(self.points)
+        reach = min(_PEN, box.longest / 12)
+        if any(min(abs(x), abs(y)) > _STRAIGHT and max(abs(x), abs(y)) > reach for x, y in steps):
+            return False
+        corners = list(product((box.x0, box.x1), (box.y0, box.y1)))
+        return all(any(dist(point, corner) <= 2 * reach for corner in corners) for point in self.points)
 
     @property
     def is_small(self) -> bool:

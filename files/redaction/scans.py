@@ -85,7 +85,7 @@ def shows_through(image: Any, box: Box) -> bool:
     """Whether a dark bar on the paper of a scan has faint writing in it, as a marker pen leaves it."""
     if image.get("/BitsPerComponent", 8) == 1 or not box.area:
         return False
-    drawing = _pixels(image, sqrt(box.area / (image.Width * image.Height)) * 100 / 72)
+    drawing = pixels(image, sqrt(box.area / (image.Width * image.Height)) * 100 / 72)
     if drawing is None:
         return False
     inner = narrowed(below(drawing, _MARKER), 3)
@@ -105,11 +105,11 @@ def shows_through(image: Any, box: Box) -> bool:
 
 def may_hold_writing(image: Any) -> bool:
     """Whether the image of a pattern or soft mask is more than a shadow or a gradient."""
-    drawing = _pixels(image, min(1.0, 1200 / max(image.Width, image.Height)))
+    drawing = pixels(image, min(1.0, 1200 / max(image.Width, image.Height)))
     return drawing is None or busy(edges(drawing), WRITTEN).getbbox() is not None
 
 
-def _pixels(image: Any, scale: float) -> Image.Image | None:
+def pixels(image: Any, scale: float) -> Image.Image | None:
     """In grey, reduced by the scale; None for an image that Pillow cannot decode."""
     size = max(1, round(image.Width * min(1, scale))), max(1, round(image.Height * min(1, scale)))
     try:

@@ -7,10 +7,16 @@ from pathlib import Path
 from typing import Any
 
 import pikepdf
-from PIL import Image, ImageChops, ImageFilter
+from PIL import Image, ImageChops, ImageFilter, ImageOps
 
 from files.redaction import objects
-from files.redaction.rasters import at_least, edges
+from files.redaction.canvas import MARGIN, Canvas, drop_font_bitmaps
+from files.redaction.findings import Box
+from files.redaction.interpreter import Painting
+from files.redaction.layers import crowded
+from files.redaction.marks import Kind, transformed
+from files.redaction.rasters import at_least, below, edges, widened
+from files.redaction.shadows import is_blurred, is_decoration
 from printing.uploads.margins import grey_pictures
 
 _DOTS = 50  # an inch
@@ -18,6 +24,7 @@ _CELL = 4  # dots, 2 mm: what is smaller is no box
 _DARK = 80  # of 255: a box that is meant to hide
 _TINT = 215  # a lighter one is the shading of a table
 _SHADE = 140
+_SHADOW = 160  # of 255: the opacity of a shadow, through which everything is read
 _WHITE = 250
 _PICTURE = 224  # what stands for a picture: no box, and not white, on which a multiplied box would look opaque
 _READABLE = 60  # letters that are so much lighter than their ground are meant to be read
@@ -27,16 +34,19 @@ _FILLING = "f F f* B B* b b* S s sh Do BI ID EI"
 _STRETCH = 10  # pages a process
 
 
-def see_through_pages(source: Path | bytes, folder: Path, *, only_translucent: bool = False) -> Iterator[int]:
+def see_through_pages(
+    source: Path | bytes, folder: Path, *, only_translucent: bool = False, allows_shades: bool = False
+) -> Iterator[int]:
     """The numbers of the pages with such a box; `folder` takes the variants of the file that are drawn.
 
-    With `only_translucent`, a file without any transparency is not drawn at all, and a light shade on which
-    letters are read as usual is no box.
+    With `allows_shades`, a shade on which letters are read as usual is no box. `only_translucent` implies that,
+    and does not draw a file without any transparency at all.
     """
     with _open(source) as pdf:
         count = len(pdf.pages)
         if not any(_may_have_box(page) for page in pdf.pages) or (only_translucent and not _has_transparency(source)):
             return
+        drop_font_bitmaps(pdf)
         _blank_images(pdf)
         pdf.save(folder / "words.pdf", compress_streams=False)
         _remove_words(pdf)
@@ -50,10 +60,15 @@ def see_through_pages(source: Path | bytes, folder: Path, *, only_translucent: b
     for first in range(1, count + 1, _STRETCH):
         drawings = [_draw(folder / name, first, min(count, first + _STRETCH - 1)) for name in variants]
         for number, (words, ground, *opaque) in enumerate(zip(*drawings, strict=True), first):
-            is_dark = _sees_through(
-                words, ground, opaque[-1] if opaque else ground, _SHADE if only_translucent else _TINT
-            )
-            if is_dark or (opaque and _is_whited_out(words, ground, *opaque)):
+            is_lenient = allows_shades or only_translucent
+            filled = opaque[-1] if opaque else ground
+            boxes = _boxes(ground, filled, _SHADE if is_lenient else _TINT)
+            translucent = ImageChops.darker(boxes, ImageChops.difference(ground, filled))
+            if (
+                ImageChops.darker(boxes, _faint_letters(words, ground, reads_dark=is_lenient)).getbbox()
+                or (opaque and _is_whited_out(words, ground, *opaque))
+                or (translucent.getbbox() and _may_cover_something(source, number, translucent))
+            ):
                 yield number
 
 
@@ -71,7 +86,9 @@ def _is_whited_out(words: Image.Image, ground: Image.Image, opaque_words: Image.
     faint = ImageChops.difference(words, ground).point(lambda value: 255 * (0 < value < 2 * _READABLE))
     hidden = ImageChops.darker(opaque_words, opaque).point(lambda value: 255 * (value >= _WHITE))
     paths = ImageChops.darker(ImageChops.difference(ground, opaque), hidden)
-    detail = edges(paths.point(lambda value: value * (value < 2 * _READABLE)), 2).filter(ImageFilter.BoxBlur(4))
+    detail = edges(paths.point(lambda value: value if value < 2 * _READABLE else 0), 2)
+    # Without a margin, the blur would repeat the edge of a tinted sheet until it is as dense as writing.
+    detail = ImageOps.expand(detail, 1).filter(ImageFilter.BoxBlur(4))
     return bool(ImageChops.darker(faint, hidden).getbbox() or at_least(detail, 255 * _DETAIL).getbbox())
 
 
@@ -79,39 +96,83 @@ def _may_have_box(page: pikepdf.Page) -> bool:
     return "/Annots" in page.obj or bool(pikepdf.parse_content_stream(page, _FILLING))
 
 
-def _sees_through(words: Image.Image, ground: Image.Image, opaque: Image.Image, lightest: int) -> bool:
-    boxes = ImageChops.darker(_under(opaque, _DARK), _under(ground, lightest))
-    cells = boxes.reduce(_CELL // 2).point(lambda value: 255 * (value == 255)).filter(ImageFilter.MinFilter(3))
-    if cells.getbbox() is None:
-        return False
-    inside = cells.resize(boxes.size, Image.Resampling.NEAREST)
-    is_translucent = ImageChops.difference(ground, opaque)
-    readable = ImageChops.subtract(words, ground).point(lambda value: 255 * (value >= _READABLE))
-    faint = ImageChops.subtract(ImageChops.difference(words, ground), readable)
-    return ImageChops.darker(inside, ImageChops.lighter(is_translucent, faint)).getbbox() is not None
+def _boxes(ground: Image.Image, opaque: Image.Image, lightest: int) -> Image.Image:
+    boxes = ImageChops.darker(below(opaque, _DARK), below(ground, lightest))
+    cells = at_least(boxes.reduce(_CELL // 2), 255).filter(ImageFilter.MinFilter(3))
+    return cells.resize(boxes.size, Image.Resampling.NEAREST)
 
 
-def _under(drawing: Image.Image, limit: int) -> Image.Image:
-    return drawing.point(lambda value: 255 * (value < limit))
+def _faint_letters(words: Image.Image, ground: Image.Image, *, reads_dark: bool) -> Image.Image:
+    """What lies close around a letter that is read is its shadow."""
+    letters = ImageChops.difference(words, ground)
+    contrast = letters if reads_dark else ImageChops.subtract(words, ground)
+    return ImageChops.subtract(letters, widened(at_least(contrast, _READABLE), 2))
+
+
+def _may_cover_something(source: Path | bytes, number: int, translucent: Image.Image) -> bool:
+    """A shadow or a tinted shape is painted before its words, and a redaction after them."""
+    with _open(source) as pdf:
+        page = pdf.pages[number - 1]
+        painting = Painting.of(page, pdf, {})
+        has_comments = any(annotation.get("/Subtype") != "/Link" for annotation in page.obj.get("/Annots", []))
+        has_patterns = painting.placeless_images and "scn" in painting.operators
+        if has_comments or has_patterns or painting.is_unclear or "sh" in painting.operators:
+            return True  # their places and their order are not known
+        sheet = transformed(painting.matrix, page.cropbox).within(transformed(painting.matrix, page.mediabox))
+        canvas = Canvas(painting, sheet.grown(-MARGIN))
+        return _is_painted_over(canvas, translucent.resize(canvas.place(sheet)[2:], Image.Resampling.NEAREST))
+
+
+def _is_painted_over(canvas: Canvas, area: Image.Image) -> bool:
+    """Whether a shape or a picture follows something that can be read, where both lie in the area.
+
+    Outlines and pictures count on top of the area too, as only text is known to be legible there.
+    """
+    marks = canvas.painting.marks
+    codes = set(crowded([mark for mark in marks if mark.kind is Kind.PLAIN]))
+    pieces = [piece for mark in marks for piece in mark.pieces if area.crop(canvas.place(piece.box)).getbbox()]
+    covers = [piece for piece in pieces if not piece.text and not piece.is_thin]
+    for piece in pieces:
+        mark = marks[piece.order]
+        if mark.kind is Kind.PLAIN and mark not in codes:
+            continue
+        orders = {cover.order for cover in covers if cover.box.shared(piece.box)} - {piece.order}
+        if piece.text or area.crop(canvas.place(piece.box.grown(-_inset(piece.box)))).getbbox() is None:
+            orders = {order for order in orders if order > piece.order}
+        if orders and not is_decoration(canvas, mark):
+            return True
+    return False
+
+
+def _inset(box: Box) -> float:
+    return min(box.width, box.height) / 4
 
 
 def _blank_images(pdf: pikepdf.Pdf) -> None:
-    """A photograph's dark parts are no box. An image that is translucent all over stays: it may be one."""
+    """A photograph's dark parts are no box, nor is a shadow. Another image that is translucent all over may be one."""
     images = [item for item in pdf.objects if isinstance(item, pikepdf.Stream) and item.get("/Subtype") == "/Image"]
     masks = objects.masks_of(pdf)
     for image in images:
-        if image.objgen not in masks and not _is_veil(image):
-            for key in {"/ImageMask", "/Decode", "/SMask", "/Mask"} & set(image.keys()):
-                del image[key]
-            image.write(bytes([_PICTURE]))
-            image.Width, image.Height, image.BitsPerComponent, image.ColorSpace = 1, 1, 8, pikepdf.Name.DeviceGray
+        if image.objgen in masks:
+            continue
+        mask = _mask(image)
+        if mask is None or at_least(mask, 255).getbbox():
+            _make_one_dot(image, _PICTURE, BitsPerComponent=8, ColorSpace=pikepdf.Name.DeviceGray)
+        elif mask.getbbox() is None or (is_blurred(mask) and not at_least(mask, _SHADOW).getbbox()):
+            _make_one_dot(image, 255, BitsPerComponent=1, ImageMask=True)  # paints nothing
 
 
-def _is_veil(image: Any) -> bool:
+def _mask(image: pikepdf.Stream) -> Image.Image | None:
     mask = image.get("/SMask")
-    return (
-        isinstance(mask, pikepdf.Stream) and pikepdf.PdfImage(mask).as_pil_image().convert("L").getextrema()[1] != 255
-    )
+    return pikepdf.PdfImage(mask).as_pil_image().convert("L") if isinstance(mask, pikepdf.Stream) else None
+
+
+def _make_one_dot(image: pikepdf.Stream, value: int, **entries: int | pikepdf.Name) -> None:
+    for key in {"/ImageMask", "/ColorSpace", "/Decode", "/SMask", "/Mask"} & set(image.keys()):
+        del image[key]
+    image.write(bytes([value]))
+    for key, entry in {"Width": 1, "Height": 1, **entries}.items():
+        image[f"/{key}"] = entry
 
 
 def _remove_words(pdf: pikepdf.Pdf) -> None:
@@ -132,7 +193,7 @@ def _make_opaque(pdf: pikepdf.Pdf) -> bool:
     changed = False
     for item in objects.dictionaries(pdf):
         for key in {"/ca", "/CA"} & set(item.keys()):
-            if not isinstance(item[key], pikepdf.Object) and item[key] < 1:  # a number, not a button's caption
+            if not isinstance(item[key], pikepdf.Object) and 0 < item[key] < 1:  # a number, not a button's caption
                 item[key], changed = 1, True
         if item.get("/BM", "/Normal") != "/Normal":
             item["/BM"], changed = pikepdf.Name.Normal, True

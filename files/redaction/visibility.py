@@ -6,6 +6,7 @@ colour of its background. What changes nothing in the drawing when it is taken o
 
 from collections.abc import Iterator, Sequence
 from functools import cached_property
+from itertools import islice
 
 import pikepdf
 from PIL import Image, ImageChops
@@ -16,6 +17,7 @@ from files.redaction.findings import Box
 from files.redaction.layers import Overlap, crowded, layers_of, overlaps
 from files.redaction.marks import Kind, Mark, Piece, around
 from files.redaction.rasters import below, busy, count, differing, edges, narrowed, patches, solid, spread, widened
+from files.redaction.shadows import is_decoration
 
 _HALF = 0.5  # a letter is hidden when that much of its strokes is
 _HATCHED = 0.65  # or when so much is, in however fine a mesh
@@ -38,6 +40,7 @@ _OVERLAP = {Kind.TEXT: 0.3, Kind.OUTLINE: 0.3, Kind.STENCIL: 0.0, Kind.IMAGE: 0.
 # Pale shapes on white are seen; dark ones on black are not.
 _LIGHTNESS = [value * value // 255 for value in range(256)]
 _PALEST = 24  # of that lightness: a tint of 5 % is seen, one of 4 % is not
+_TINT = 3  # of 255
 _PLACING = frozenset({"q", "Q", "cm", "Do", "BT", "ET", "Tf", "Tm", "Td", "TD", "Tr", "Tz", "Tj", "TJ", "g", "rg"})
 
 
@@ -100,15 +103,14 @@ class Visibility:
         for layer in layers:
             variants += [Variant({one: one.absent for one in layer}), _alone(layer)]
         for layer in images:
-            black, white = (dict.fromkeys(layer, b"q %d g 0 0 1 1 re f Q" % grey) for grey in (0, 1))
-            variants += [Variant(black), Variant(white), Variant(black, is_bare=True)]
+            variants += _as_boxes(layer)
         drawings = iter(self._canvas.draw(variants) if variants else ())
         if layers:
             self.page = next(drawings)
         for layer in layers:
             judges[layer[0].kind](layer, next(drawings), next(drawings))
         for layer in images:
-            self._images(layer, ImageChops.difference(next(drawings), next(drawings)), below(next(drawings), 128))
+            self.images += self._hidden_parts(layer, list(islice(drawings, 3)))
 
     def _text(self, layer: Sequence[Mark], without: Image.Image, alone: Image.Image) -> None:
         strokes = below(alone, 128)
@@ -117,11 +119,22 @@ class Visibility:
         hidden = _apart(strokes, unchanged)
         letters = [piece for mark in layer for piece in mark.pieces]
         lost = {one for one in letters if self._is_lost(one, strokes, unchanged, hidden)}
-        self.letters |= lost
+        self.letters |= self._lost_without_contours(layer, lost, strokes)
         if hidden and not lost:  # glyphs that stand elsewhere than their font says, or that it calls blanks
             for letter in letters:
                 hidden.paste(0, self._canvas.place(letter.box.grown(letter.size / 3)))
             self.unclear += self._clusters(hidden)
+
+    def _lost_without_contours(self, layer: Sequence[Mark], lost: set[Piece], strokes: Image.Image) -> set[Piece]:
+        """Acrobat makes a letter bold by a path around it, which is drawn over the whole of a thin stroke."""
+        contours = {mark: mark.absent for mark in self._marks if mark.is_contour}
+        if not lost or not contours:
+            return lost
+        absent = {mark: mark.absent for mark in layer}
+        page, without = self._canvas.draw([Variant(contours), Variant(contours | absent)])
+        unchanged = ImageChops.subtract(strokes, differing(page, without))
+        hidden = _apart(strokes, unchanged)
+        return {letter for letter in lost if self._is_lost(letter, strokes, unchanged, hidden)}
 
     def _is_lost(self, letter: Piece, strokes: Image.Image, unchanged: Image.Image, hidden: Image.Image | None) -> bool:
         place = self._canvas.place(letter.box)
@@ -139,7 +152,10 @@ class Visibility:
             self._writing.append((widened(below(alone, 128), 1), ()))
         contours = edges(alone)
         seen = widened(differing(self.page.point(_LIGHTNESS), without.point(_LIGHTNESS), _PALEST), 2)
-        if is_outline:  # a box and the letters under it may be one path
+        if is_outline:
+            # A chart's slice is seen in a tint in which a letter's strokes are not.
+            seen = ImageChops.lighter(seen, widened(solid(differing(self.page, without, _TINT)), 3))
+            # A box and the letters under it may be one path.
             seen = ImageChops.subtract(seen, narrowed(self.black, 4))
         hidden = ImageChops.subtract(contours, seen)
         pieces = [piece for mark in layer for piece in mark.pieces]
@@ -170,8 +186,19 @@ class Visibility:
             if count(hidden.crop(place)) >= _FEW:
                 yield self._canvas.box_at(place)
 
-    def _images(self, layer: Sequence[Mark], effect: Image.Image, area: Image.Image) -> None:
-        """`effect` is how much the page changes when the images, which fill `area`, turn from black to white."""
+    def _hidden_parts(self, layer: Sequence[Mark], drawings: Sequence[Image.Image]) -> list[Box]:
+        """Telling a shadow is slow, so it is done only where something is hidden."""
+        boxes = list(self._images(layer, drawings))
+        pictures = [mark for mark in layer if not (boxes and is_decoration(self._canvas, mark))]
+        if len(pictures) == len(layer):
+            return boxes
+        return list(self._images(pictures, self._canvas.draw(_as_boxes(pictures)))) if pictures else []
+
+    def _images(self, layer: Sequence[Mark], drawings: Sequence[Image.Image]) -> Iterator[Box]:
+        """An image is seen where the page changes when it turns from black to white."""
+        black, white, bare = drawings
+        effect = ImageChops.difference(black, white)
+        area = below(bare, 128)
         hidden = ImageChops.darker(area, below(effect, max(rasters.CONTRAST, spread(effect) // 3)))
         masked = {one: one.unmasked for one in layer if one.unmasked}
         if not masked and narrowed(hidden, 1).getbbox() is None:
@@ -190,7 +217,7 @@ class Visibility:
             return
         whole = Variant({**_alone(layer).replaced, **masked}, is_bare=True)
         stored = self._canvas.draw([_alone(layer), *([whole] if masked else [])])
-        self.images += [self._canvas.box_at(one[0]) for one in found if self._holds_something(stored, area, *one)]
+        yield from (self._canvas.box_at(part[0]) for part in found if self._holds_something(stored, area, *part))
         # Beyond the sheet a straightened scan has blank paper and the shadow of its edge.
         paper = ImageChops.darker(rasters.at_least(stored[-1], _PAPER), narrowed(beyond, 1))
         lost = ImageChops.darker(edges(stored[-1], _INK), widened(paper, 1))
@@ -200,7 +227,7 @@ class Visibility:
             contrast = 2 * _INK if is_keyed else rasters.CONTRAST
             shown = widened(edges(stored[0], contrast), 6)
             lost = ImageChops.lighter(lost, ImageChops.subtract(edges(stored[-1], contrast), shown))
-        self.images += [self._canvas.box_at(place) for place, _ in patches(widened(busy(lost, rasters.WRITTEN), 6))]
+        yield from (self._canvas.box_at(place) for place, _ in patches(widened(busy(lost, rasters.WRITTEN), 6)))
 
     @cached_property
     def _thin_writing(self) -> Image.Image:
@@ -240,6 +267,11 @@ def _apart(strokes: Image.Image, unchanged: Image.Image) -> Image.Image | None:
     if unchanged.getbbox() is None:
         return None
     return ImageChops.subtract(strokes, widened(ImageChops.subtract(strokes, unchanged), 1))
+
+
+def _as_boxes(images: Sequence[Mark]) -> list[Variant]:
+    black, white = (dict.fromkeys(images, b"q %d g 0 0 1 1 re f Q" % grey) for grey in (0, 1))
+    return [Variant(black), Variant(white), Variant(black, is_bare=True)]
 
 
 def _alone(layer: Sequence[Mark]) -> Variant:

@@ -56,7 +56,7 @@ def _changes():
     }
 
 
-def _image(pdf, picture, **more):
+def image(pdf, picture, **more):
     entries = {"ImageMask": True} if picture.mode == "1" else {"ColorSpace": Name.DeviceGray, "BitsPerComponent": 8}
     size = {"Width": picture.width, "Height": picture.height}
     data = zlib.compress(picture.tobytes())
@@ -93,19 +93,19 @@ def _resources(pdf):
 
     black, white = Image.new("L", (4, 4)), Image.new("L", (4, 4), 255)
     holed = scan(lambda part: part.point(lambda value: 0)).point(lambda value: 255 * (value > 0))
-    images = {name: _image(pdf, scan(change)) for name, change in _changes().items()} | {
-        "Black": _image(pdf, black),
-        "Paper": _image(pdf, Image.new("L", (4, 4), 240)),
-        "Noise": _image(pdf, Image.effect_noise((125, 22), 80)),
-        "Masked": _image(pdf, black, SMask=_image(pdf, white)),
-        "Block": _image(pdf, _ink(black)),
-        "Ink": _image(pdf, _ink(scan())),
-        "BlackedInk": _image(pdf, _ink(scan(_changes()["Blacked"]))),
-        "Background": _image(pdf, scan().reduce(4).filter(ImageFilter.GaussianBlur(4))),
-        "Foreground": _image(pdf, black, Mask=_image(pdf, _ink(scan()))),
-        "Signature": _image(pdf, black, SMask=_image(pdf, ImageChops.invert(scan()))),
-        "Holed": _image(pdf, scan(), SMask=_image(pdf, holed)),
-        "Keyed": _image(pdf, scan(), Mask=[0, 240]),
+    images = {name: image(pdf, scan(change)) for name, change in _changes().items()} | {
+        "Black": image(pdf, black),
+        "Paper": image(pdf, Image.new("L", (4, 4), 240)),
+        "Noise": image(pdf, Image.effect_noise((125, 22), 80)),
+        "Masked": image(pdf, black, SMask=image(pdf, white)),
+        "Block": image(pdf, _ink(black)),
+        "Ink": image(pdf, _ink(scan())),
+        "BlackedInk": image(pdf, _ink(scan(_changes()["Blacked"]))),
+        "Background": image(pdf, scan().reduce(4).filter(ImageFilter.GaussianBlur(4))),
+        "Foreground": image(pdf, black, Mask=image(pdf, _ink(scan()))),
+        "Signature": image(pdf, black, SMask=image(pdf, ImageChops.invert(scan()))),
+        "Holed": image(pdf, scan(), SMask=image(pdf, holed)),
+        "Keyed": image(pdf, scan(), Mask=[0, 240]),
     }
     gradient = Dictionary(ShadingType=2, ColorSpace=Name.DeviceGray, Coords=[0, 0, 300, 0], Extend=[True, True])
     gradient.Function = Dictionary(FunctionType=2, Domain=[0, 1], C0=[0.2], C1=[0.9], N=1)

@@ -25,13 +25,14 @@ UNSEEN_TEXT = "見えない文字があります"
 UNEVEN_BAR = "画像の中の墨塗りに濃淡あり。文字が透けていれば塗り直しが必要"
 _PALE = 225  # of 255
 _HALF = 0.5  # a letter is under something when that much of it is
+_ANCHOR = 1.5  # points
 _WHOLE = 0.8  # of the sheet: a scan
 _SMALLEST = 20.0  # square points; what is smaller is a dot or a rule
 _SHRUNK, _PIXELS = 9.0, 20_000  # points: nobody sees what so many pixels show in 3 mm
 # A link opens a page, a widget is a box of a form (its value is told apart), a pop-up belongs to its comment.
 _HARMLESS = frozenset({"/Link", "/Widget", "/Popup"})
 _WEB = re.compile(r"https?://[^/]+\.[a-z]{2,}([:/?#].*)?", re.IGNORECASE)  # no file, and no bare host
-_STOPS = frozenset(".,:．，：、。・･､｡ﾞﾟ゛゜")
+_STOPS = frozenset(".,:．，：、。・･､｡ﾞﾟ゛゜)）」")
 _ENCLOSING = frozenset("○◯〇□△◇◎_＿-－‐―—─=＝￣‾/／.,、。・ﾞﾟ゛゜")  # a letter is read in spite of these
 
 
@@ -133,7 +134,7 @@ class Sheet:
             else:
                 read += 1
         for cover, letters in places.items():
-            if self._is_touched_stop(letters):
+            if self._is_touched_stop(letters) or _is_footnote_anchor(letters):
                 continue
             count = f"{len(letters)}文字"
             if isinstance(cover, int):
@@ -237,6 +238,12 @@ class Sheet:
         """What one sees of the sheet."""
         crop, media = (transformed(self.painting.matrix, box) for box in (self.page.cropbox, self.page.mediabox))
         return crop.within(media) if crop.shared(media) else media
+
+
+def _is_footnote_anchor(letters: list[Piece]) -> bool:
+    """Acrobat's add-in for Word writes a tiny 0F, 1F and so on before each footnote's number."""
+    text = "".join(letter.text for letter in letters)
+    return all(letter.size < _ANCHOR for letter in letters) and bool(re.fullmatch(r"\d{1,3}F", text))
 
 
 def _address(link: Any) -> str:

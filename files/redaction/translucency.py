@@ -10,12 +10,12 @@ import pikepdf
 from PIL import Image, ImageChops, ImageFilter, ImageOps
 
 from files.redaction import objects
-from files.redaction.canvas import MARGIN, Canvas, drop_font_bitmaps
-from files.redaction.findings import Box
+from files.redaction.canvas import MARGIN, Canvas, Variant, drop_font_bitmaps
 from files.redaction.interpreter import Painting
 from files.redaction.layers import crowded
-from files.redaction.marks import Kind, transformed
-from files.redaction.rasters import at_least, below, edges, widened
+from files.redaction.marks import Kind, Mark, Piece, transformed
+from files.redaction.rasters import at_least, below, count, edges, narrowed, widened
+from files.redaction.scans import may_hold_writing
 from files.redaction.shadows import is_blurred, is_decoration
 from printing.uploads.margins import grey_pictures
 
@@ -31,6 +31,8 @@ _READABLE = 60  # letters that are so much lighter than their ground are meant t
 _DETAIL = 0.45  # of the dots of a letter's square are edges: more than crossing or double rules have
 _WRITING = ("Tj", "TJ", "'", '"')
 _FILLING = "f F f* B B* b b* S s sh Do BI ID EI"
+_FEW = 30  # dots at 100 dpi: the edges of one small letter
+_STRIP = 12.0  # points: a scan may be stored in bands
 _STRETCH = 10  # pages a process
 
 
@@ -43,7 +45,7 @@ def see_through_pages(
     and does not draw a file without any transparency at all.
     """
     with _open(source) as pdf:
-        count = len(pdf.pages)
+        last = len(pdf.pages)
         if not any(_may_have_box(page) for page in pdf.pages) or (only_translucent and not _has_transparency(source)):
             return
         drop_font_bitmaps(pdf)
@@ -57,8 +59,8 @@ def see_through_pages(
             if _make_opaque(pdf):
                 pdf.save(folder / f"opaque-{name}", compress_streams=False)
                 variants.append(f"opaque-{name}")
-    for first in range(1, count + 1, _STRETCH):
-        drawings = [_draw(folder / name, first, min(count, first + _STRETCH - 1)) for name in variants]
+    for first in range(1, last + 1, _STRETCH):
+        drawings = [_draw(folder / name, first, min(last, first + _STRETCH - 1)) for name in variants]
         for number, (words, ground, *opaque) in enumerate(zip(*drawings, strict=True), first):
             is_lenient = allows_shades or only_translucent
             filled = opaque[-1] if opaque else ground
@@ -67,7 +69,7 @@ def see_through_pages(
             if (
                 ImageChops.darker(boxes, _faint_letters(words, ground, reads_dark=is_lenient)).getbbox()
                 or (opaque and _is_whited_out(words, ground, *opaque))
-                or (translucent.getbbox() and _may_cover_something(source, number, translucent))
+                or (translucent.getbbox() and _may_cover_something(source, number, translucent, boxes))
             ):
                 yield number
 
@@ -78,15 +80,17 @@ def _open(source: Path | bytes) -> pikepdf.Pdf:
 
 def _has_transparency(source: Path | bytes) -> bool:
     with _open(source) as pdf:
-        return _make_opaque(pdf)
+        has_masks = any(objects.is_dictionary(item.get("/SMask")) for item in objects.dictionaries(pdf))
+        return has_masks or _make_opaque(pdf)
 
 
 def _is_whited_out(words: Image.Image, ground: Image.Image, opaque_words: Image.Image, opaque: Image.Image) -> bool:
     """Whether letters or their outlines show faintly through white that would hide them if it were opaque."""
     faint = ImageChops.difference(words, ground).point(lambda value: 255 * (0 < value < 2 * _READABLE))
     hidden = ImageChops.darker(opaque_words, opaque).point(lambda value: 255 * (value >= _WHITE))
-    paths = ImageChops.darker(ImageChops.difference(ground, opaque), hidden)
+    paths = ImageChops.difference(ground, opaque)
     detail = edges(paths.point(lambda value: value if value < 2 * _READABLE else 0), 2)
+    detail = ImageChops.darker(detail, narrowed(hidden, 1))  # not the edges of what is written on the white
     # Without a margin, the blur would repeat the edge of a tinted sheet until it is as dense as writing.
     detail = ImageOps.expand(detail, 1).filter(ImageFilter.BoxBlur(4))
     return bool(ImageChops.darker(faint, hidden).getbbox() or at_least(detail, 255 * _DETAIL).getbbox())
@@ -109,43 +113,55 @@ def _faint_letters(words: Image.Image, ground: Image.Image, *, reads_dark: bool)
     return ImageChops.subtract(letters, widened(at_least(contrast, _READABLE), 2))
 
 
-def _may_cover_something(source: Path | bytes, number: int, translucent: Image.Image) -> bool:
+def _may_cover_something(source: Path | bytes, number: int, translucent: Image.Image, boxes: Image.Image) -> bool:
     """A shadow or a tinted shape is painted before its words, and a redaction after them."""
     with _open(source) as pdf:
         page = pdf.pages[number - 1]
         painting = Painting.of(page, pdf, {})
         has_comments = any(annotation.get("/Subtype") != "/Link" for annotation in page.obj.get("/Annots", []))
-        has_patterns = painting.placeless_images and "scn" in painting.operators
-        if has_comments or has_patterns or painting.is_unclear or "sh" in painting.operators:
+        has_patterns = "scn" in painting.operators and any(map(may_hold_writing, painting.placeless_images))
+        if has_comments or has_patterns or painting.is_unclear:
             return True  # their places and their order are not known
         sheet = transformed(painting.matrix, page.cropbox).within(transformed(painting.matrix, page.mediabox))
         canvas = Canvas(painting, sheet.grown(-MARGIN))
-        return _is_painted_over(canvas, translucent.resize(canvas.place(sheet)[2:], Image.Resampling.NEAREST))
+        size = canvas.place(sheet)[2:]
+        area = at_least(translucent, 1).resize(size, Image.Resampling.NEAREST)
+        return _has_veiled_content(canvas, area, boxes.resize(size, Image.Resampling.NEAREST))
 
 
-def _is_painted_over(canvas: Canvas, area: Image.Image) -> bool:
-    """Whether a shape or a picture follows something that can be read, where both lie in the area.
-
-    Outlines and pictures count on top of the area too, as only text is known to be legible there.
-    """
+def _has_veiled_content(canvas: Canvas, area: Image.Image, boxes: Image.Image) -> bool:
+    """`area` is the translucent part of the dark `boxes`."""
     marks = canvas.painting.marks
     codes = set(crowded([mark for mark in marks if mark.kind is Kind.PLAIN]))
     pieces = [piece for mark in marks for piece in mark.pieces if area.crop(canvas.place(piece.box)).getbbox()]
     covers = [piece for piece in pieces if not piece.text and not piece.is_thin]
+    has_shading = "sh" in canvas.painting.operators  # it is no mark, and may lie over anything
     for piece in pieces:
         mark = marks[piece.order]
-        if mark.kind is Kind.PLAIN and mark not in codes:
+        if piece.is_polygon or (mark.kind is Kind.PLAIN and mark not in codes):
             continue
-        orders = {cover.order for cover in covers if cover.box.shared(piece.box)} - {piece.order}
-        if piece.text or area.crop(canvas.place(piece.box.grown(-_inset(piece.box)))).getbbox() is None:
-            orders = {order for order in orders if order > piece.order}
-        if orders and not is_decoration(canvas, mark):
+        if mark.image is not None:
+            is_veiled = _has_detail(canvas, mark, area) and not is_decoration(canvas, mark)
+        else:
+            is_covered = any(cover.order > piece.order and cover.box.shared(piece.box) for cover in covers)
+            is_veiled = is_covered or has_shading or _is_dark_outline(canvas, piece, boxes)
+        if is_veiled:
             return True
     return False
 
 
-def _inset(box: Box) -> float:
-    return min(box.width, box.height) / 4
+def _has_detail(canvas: Canvas, picture: Mark, area: Image.Image) -> bool:
+    """A slide's background has none."""
+    (drawing,) = canvas.draw([Variant({picture: picture.alone}, is_bare=True)])
+    box = picture.pieces[0].box
+    is_strip = min(box.width, box.height) < _STRIP
+    inside = canvas.place(box if is_strip else box.grown(-2))  # its own border is no detail
+    return count(ImageChops.darker(edges(drawing), area).crop(inside)) >= _FEW
+
+
+def _is_dark_outline(canvas: Canvas, piece: Piece, boxes: Image.Image) -> bool:
+    """Outlined letters on top of a box are hidden by it too, unless they are light."""
+    return not piece.text and below(boxes.crop(canvas.place(piece.box)), 255).getbbox() is None
 
 
 def _blank_images(pdf: pikepdf.Pdf) -> None:
@@ -157,9 +173,11 @@ def _blank_images(pdf: pikepdf.Pdf) -> None:
             continue
         mask = _mask(image)
         if mask is None or at_least(mask, 255).getbbox():
-            _make_one_dot(image, _PICTURE, BitsPerComponent=8, ColorSpace=pikepdf.Name.DeviceGray)
-        elif mask.getbbox() is None or (is_blurred(mask) and not at_least(mask, _SHADOW).getbbox()):
-            _make_one_dot(image, 255, BitsPerComponent=1, ImageMask=True)  # paints nothing
+            for key in {"/ImageMask", "/SMask", "/Mask"} & set(image.keys()):
+                del image[key]
+            _write_pixels(image, Image.new("L", (1, 1), _PICTURE))
+        elif is_blurred(mask):
+            _write_pixels(image.SMask, ImageChops.darker(mask, at_least(mask, _SHADOW)))
 
 
 def _mask(image: pikepdf.Stream) -> Image.Image | None:
@@ -167,12 +185,13 @@ def _mask(image: pikepdf.Stream) -> Image.Image | None:
     return pikepdf.PdfImage(mask).as_pil_image().convert("L") if isinstance(mask, pikepdf.Stream) else None
 
 
-def _make_one_dot(image: pikepdf.Stream, value: int, **entries: int | pikepdf.Name) -> None:
-    for key in {"/ImageMask", "/ColorSpace", "/Decode", "/SMask", "/Mask"} & set(image.keys()):
+def _write_pixels(image: pikepdf.Object, grey: Image.Image) -> None:
+    for key in {"/Decode", "/Matte"} & set(image.keys()):
         del image[key]
-    image.write(bytes([value]))
-    for key, entry in {"Width": 1, "Height": 1, **entries}.items():
-        image[f"/{key}"] = entry
+    image.write(grey.tobytes())
+    image.Width, image.Height = grey.size
+    image.BitsPerComponent = 8
+    image.ColorSpace = pikepdf.Name.DeviceGray
 
 
 def _remove_words(pdf: pikepdf.Pdf) -> None:
@@ -197,7 +216,10 @@ def _make_opaque(pdf: pikepdf.Pdf) -> bool:
                 item[key], changed = 1, True
         if item.get("/BM", "/Normal") != "/Normal":
             item["/BM"], changed = pikepdf.Name.Normal, True
-        if objects.is_dictionary(item.get("/SMask")):
+        if (mask := _mask(item)) is not None:
+            _write_pixels(item.SMask, at_least(mask, 1))  # its clear margin is no part of a box
+            changed = True
+        elif objects.is_dictionary(item.get("/SMask")):
             del item["/SMask"]
             changed = True
     return changed

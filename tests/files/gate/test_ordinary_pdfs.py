@@ -92,6 +92,7 @@ def gradient(made, page):
 SHADOW = f"q {ON_SHEET} /Shadow Do Q"
 CARD = "60 675 170 60 re f"
 BARS = "60 675 170 14 re 60 698 90 14 re 60 721 130 14 re f"
+HILLS = "40 660 m 40 750 l 150 750 150 740 260 750 c 260 660 l f"
 SHADOWED_CARD = f"{SHADOW} 0.9 g {CARD} 0 g"
 
 
@@ -107,6 +108,8 @@ def test_shadows_and_glows_pass():
             "glow": (f"{SHADOWED_CARD} {NAME}", shadow_of(NAME, glow=4, blur=3)),
             "on a dark band": (f"0.2 g {CARD} {SHADOW} 1 g {NAME}", shadow_of(NAME)),
             "as a path": f"q /Veil gs 1 0 0 1 14 -14 cm {CARD} Q 0.9 g {CARD} 0 g {NAME}",
+            "on a drawing": (f"0.4 g {HILLS} {SHADOWED_CARD}", shadow_of(CARD, blur=6, opacity=0.65)),
+            "a title slide": (f"q {ON_SHEET} /Gradient Do Q /Veil gs {CARD} 1 g {outlined()}", gradient),
             "as letters": f"0.2 g {CARD} q /Veil gs 0 g 1 0 0 1 1 -1 cm {NAME} Q 1 g {NAME}",
             "a gradient in a shape": (f"66 694 m 191 694 l 99 716 l W n {ON_PLACE} /Gradient Do", gradient),
         }
@@ -150,6 +153,8 @@ def test_contours_frames_and_tints_pass():
             "bold outlines": f"0.3 w {outlined()} {contour}",
             "a letter made bold by a path": traced,
             "a printer driver's frame": f"{frame} 0.8 g 60 690 100 40 re f",
+            "words on a whitened background": f"{CARD} q /Veil gs 1 g {CARD} Q {NAME} 1 0 0 1 0 12 cm {outlined()}",
+            "a footnote's anchor": f"{NAME} BT /F 1 Tf 150 700 Td (3F) Tj ET",
             "a pale shape": "1 1 0.8 rg 60 670 m 150 690 l 240 670 l 150 740 l f",
         }
     )
@@ -158,6 +163,7 @@ def test_contours_frames_and_tints_pass():
             "bold outlines": (f"0.3 w {outlined()} {contour} {BOX}", Hidden.DRAWING),
             "outlines painted out": (f"{outlined()} 1 g {outlined()}", Hidden.DRAWING),
             "a letter made bold by a path": (f"1 g {traced}", Hidden.UNSEEN),
+            "a floor": (f"BT /F 14 Tf 70 700 Td (3F) Tj ET {BOX}", Hidden.UNDER_FILL),
             "a row of stops": (f"BT /F 14 Tf 50 700 Td (No .:.,) Tj ET {BOX}", Hidden.UNDER_FILL),
         }
     )

@@ -62,7 +62,7 @@ def _is_one_colour(colours: Image.Image, mask: Image.Image) -> bool:
         return True
     mask = mask.resize(colours.size)
     shape = at_least(mask, 1)
-    rim = widened(edges(shape), 1)
+    rim = widened(edges(shape), 3)  # resampling leaves ripples there
     if all(spread(colours, ImageChops.subtract(part, rim)) <= _NOISE for part in (shape, ImageChops.invert(shape))):
         return True
     return differing(colours, _as_bright_as(colours, mask), _NOISE).getbbox() is None

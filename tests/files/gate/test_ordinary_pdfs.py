@@ -97,6 +97,8 @@ SHADOWED_CARD = f"{SHADOW} 0.9 g {CARD} 0 g"
 
 
 def test_shadows_and_glows_pass():
+    resampled = Image.new("L", (440, 180))
+    resampled.paste(215, (42, 32, 386, 156))
     assert_clean(
         {
             "of a box": (f"{SHADOWED_CARD} {NAME}", shadow_of(CARD)),
@@ -104,6 +106,7 @@ def test_shadows_and_glows_pass():
             "of a picture": (f"{SHADOW} 150 0 0 45 60 690 cm /Scan Do", shadow_of(CARD, opacity=0.7)),
             "of words in a box": (f"{SHADOWED_CARD} {NAME}", shadow_of(NAME)),
             "of a chart's bars": (f"{SHADOW} 0.6 g {BARS}", shadow_of(BARS)),
+            "a resampled glow": (SHADOWED_CARD, shadow_of(CARD, blur=0, opacity=1, colours=resampled)),
             "sharp": (f"{SHADOWED_CARD} {NAME}", shadow_of(NAME, blur=0)),
             "glow": (f"{SHADOWED_CARD} {NAME}", shadow_of(NAME, glow=4, blur=3)),
             "on a dark band": (f"0.2 g {CARD} {SHADOW} 1 g {NAME}", shadow_of(NAME)),

@@ -27,7 +27,7 @@ def apart(work: Callable[[Report], Answer], seconds: int, progress: Report | Non
     """
     forking = multiprocessing.get_context("fork")
     receiver, sender = forking.Pipe(duplex=False)
-    process = forking.Process(target=_answer, args=(work, sender, seconds, progress is not None))
+    process = forking.Process(target=_answer, args=(work, receiver, sender, seconds, progress is not None))
     process.start()
     sender.close()
     until = time.monotonic() + seconds
@@ -82,7 +82,10 @@ def _end(process: BaseProcess, receiver: Connection) -> None:
     receiver.close()
 
 
-def _answer(work: Callable[[Report], Answer], sender: Connection, seconds: int, gives_way: bool) -> None:
+def _answer(
+    work: Callable[[Report], Answer], receiver: Connection, sender: Connection, seconds: int, gives_way: bool
+) -> None:
+    receiver.close()  # or a long answer would wait for ever once its reader is killed
     _limit(seconds, niceness=19 if gives_way else 0)
     sender.send((True, work(lambda done, total: sender.send((False, (done, total))))))
 

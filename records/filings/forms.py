@@ -9,7 +9,7 @@ from django.utils.html import escape
 
 from common.forms import WardForm
 from common.wareki import PartialDate, format_date
-from records.filings.topics import ITEM_FIELDS, Topic
+from records.filings.topics import ITEM_FIELDS, Topic, day_field
 from records.interview import stored
 from records.interview.cells import question_of
 from records.interview.forms import PageArguments, PageForm
@@ -39,11 +39,19 @@ class CellForm:
         self.has_items = not ITEM_FIELDS.isdisjoint(topic.names(record))
         if self.has_items and (categories := question_of(record, "sensitive_data")):
             questions.append(categories)
-        self.page = PageForm(data, record, questions, cell=topic.cell, records=records, fills_earlier=True)
+        self.page = PageForm(
+            data, record, questions, cell=topic.cell, only=topic.only, records=records, fills_earlier=True
+        )
         self.form = self.page.form
         self.form.needed -= {question.key for question in self.page.choices}
         if self.has_items:
             self._ask_categories()
+        if record.is_change and record.valid_from is None and day_field(record) in self.form.fields:
+            day = self.form[day_field(record)]
+            day.label = "変更する日"
+            day.help_text = _FROM_THIS_DAY
+        if topic.only:
+            self.form.fields[topic.only].required = True
 
     def _ask_categories(self) -> None:
         """未確認 is stored as "", which a radio button would show as chosen."""

@@ -1,7 +1,7 @@
 """What one 変更 link asks: the questions of a cell, of a field or of a check, or a single question."""
 
 from collections.abc import Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 from django.http import QueryDict
 
@@ -23,6 +23,7 @@ class Topic:
     questions: Sequence[Question]
     cell: str  # to which saving leads back; empty for an answer that is not printed
     label: str = ""  # empty where the cell's own label names it
+    only: str = ""  # the one field of its question that is asked
 
     def names(self, record: RecordVersion) -> set[str]:
         """Return the fields that its answers write."""
@@ -34,11 +35,23 @@ def column_of(field: str) -> str:
     return _COLUMNS.get(field, field)
 
 
+def day_field(change: RecordVersion) -> str:
+    """Return the field in which a 変更 keeps the day from which it holds."""
+    if kind_of(change) is LINKAGE:
+        return "changed_on"
+    if getattr(change, "applied_on", None):
+        return "applied_on"
+    return "continues_from" if getattr(change, "continues_from", None) else "period_from"
+
+
 def find_topic(record: RecordVersion, records: Sequence[RecordVersion], query: QueryDict) -> Topic | None:
-    """Read `question`, `cell`, or `field` with an optional `check`. `records`: of the proposal."""
+    """Read `question`, `cell`, `day`, or `field` with an optional `check`. `records`: of the proposal."""
     for question in all_questions(record):
         if question.choices and question.key == query.get("question"):
             return choice_topic(record, [question])
+    is_drafted_change = record.is_change and record.valid_from is None
+    if "day" in query and is_drafted_change and (topic := field_topic(record, day_field(record), records)):
+        return replace(topic, label="変更する日", only=day_field(record))
     if "cell" in query:
         return cell_topic(record, query.get("cell", ""), records)
     if check := query.get("check"):

@@ -7,6 +7,7 @@ from typing import cast
 
 from common.wareki import format_date
 from records.filings.links import question_url
+from records.filings.topics import day_field
 from records.interview.cells import all_questions, printing_cells, question_of
 from records.interview.script import Question
 from records.interview.steps import applies, follows
@@ -17,6 +18,7 @@ from records.sheets.data_categories import FIELDS as CATEGORIES
 from records.sheets.data_categories import NUMBER_WORDS, SENSITIVE_WORDS, UNCONFIRMED, items_of
 from records.sheets.kinds import kind_of
 from records.sheets.kinds.base import is_empty
+from records.sheets.values import written
 
 Earlier = Sequence[tuple[str, RecordVersion]]
 
@@ -43,7 +45,7 @@ class UnprintedAnswers:
         self.records = records
         self.printed = printed
         self.earlier = earlier
-        answers = self._end() if record.is_end else [*self._fields(), *self._choices()]
+        answers = self._end() if record.is_end else [*self._day(), *self._fields(), *self._choices()]
         self.given = [answer for answer in answers if not answer.is_blank]
         self.blank = [answer for answer in answers if answer.is_blank]
 
@@ -68,6 +70,13 @@ class UnprintedAnswers:
             UnprintedAnswer("終了する日", format_date(cast(date, self.record.ends_on)), url, []),
             UnprintedAnswer("終了の理由", self.record.end_reason, url, []),
         ]
+
+    def _day(self) -> Iterator[UnprintedAnswer]:
+        """Only a linkage has a cell of that name. The other sheets begin their period on that day."""
+        record = self.record
+        if record.is_change and record.valid_from is None and "changed_on" not in self.printed:
+            name = day_field(record)
+            yield UnprintedAnswer("変更する日", written(getattr(record, name)), question_url(record, day="1"), [])
 
     def _fields(self) -> Iterator[UnprintedAnswer]:
         record = self.record
@@ -129,5 +138,5 @@ def _field_text(record: RecordVersion, name: str) -> str:
     if is_empty(getattr(record, name)):
         return UNCONFIRMED if name in CATEGORIES else ""
     writers = [question for question in all_questions(record) if question.target(record) == name]
-    written = {sentence for question in writers for sentence in question.sentences(question.answer(record))}
-    return "\n".join(line for line in text_of(record, name).splitlines() if line not in written)
+    sentences = {sentence for question in writers for sentence in question.sentences(question.answer(record))}
+    return "\n".join(line for line in text_of(record, name).splitlines() if line not in sentences)

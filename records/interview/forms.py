@@ -21,6 +21,7 @@ from records.models import OutsourcingVersion, RecordVersion
 from records.review.checks.items import split_items
 from records.review.services.completeness import missing_fields
 from records.sheets import activity_values
+from records.sheets.carrying import carried_values, earlier_of_another_kind
 from records.sheets.data_categories import FIELDS as CATEGORIES
 from records.sheets.fields import SheetField
 from records.sheets.forms.by_kind import FORMS
@@ -51,11 +52,14 @@ def _with_codes(data: QueryDict, choices: Sequence[Question]) -> QueryDict:
     return data
 
 
-def _shown_fields(question: Question, record: RecordVersion, cell: str) -> list[SheetField]:
+def _shown_fields(question: Question, record: RecordVersion, cell: str, only: str) -> list[SheetField]:
     """A cell that prints only folded fields, such as 責任者, opens just those."""
     fields = question.sheet_fields(record)
+    if only:
+        return [replace(field, is_folded=False) for field in fields if field.name == only]
     printed = [field for field in fields if cell and field.cell == cell]
-    if printed and not question.choices and all(field.is_folded for field in printed):
+    stands_alone = question.separable or all(field.is_folded for field in printed)
+    if printed and stands_alone and not question.choices:
         return [replace(field, is_folded=False) for field in printed]
     return fields
 
@@ -81,7 +85,7 @@ class PageArguments(TypedDict):
 class PageForm:
     """The editor's form with only the fields that `questions` ask, and their choices.
 
-    `offered`: the items of the 業務. `cell`: the row of the sheet from which it was opened.
+    `offered`: the items of the 業務. `cell`: the row of the sheet from which it was opened. `only`: its one field.
     `records`: the sheets of the proposal. Later ones share its answers, and earlier ones too if it `fills_earlier`.
     """
 
@@ -93,12 +97,13 @@ class PageForm:
         offered: str = "",
         *,
         cell: str = "",
+        only: str = "",
         records: Sequence[RecordVersion] = (),
         fills_earlier: bool = False,
     ) -> None:
         self.record, self.questions = record, questions
         self.choices = [one for one in questions if one.choices]
-        self._fields = {question: _shown_fields(question, record, cell) for question in questions}
+        self._fields = {question: _shown_fields(question, record, cell, only) for question in questions}
         self.names = with_criterion(field.name for fields in self._fields.values() for field in fields)
         written = dict.fromkeys(question.target(record) for question in self.choices)
         targets = [name for name in written if name and name not in self.names]
@@ -144,6 +149,7 @@ class PageForm:
         ]
         if data is None and form.fields.keys() & {"linked_on", "period_from", "volume", "persons"}:
             self._fill_from(activity_values.activity_of(record))
+        self._fill_from_earlier_sheet(records)
         self._propose_responsible()
 
     def _ask_company(self, following: Mapping[RecordVersion, Sequence[Question]]) -> None:
@@ -175,6 +181,20 @@ class PageForm:
         for name in known.keys() & self.form.fields.keys():
             self.form.initial[name] = known[name]
             self.form[name].help_text = f"{activity_values.SOURCE}から引き継ぎました。異なる場合は、修正してください。"
+
+    def _fill_from_earlier_sheet(self, records: Sequence[RecordVersion]) -> None:
+        """Offer a sheet that was added by hand what one of another kind says, on a page that is still open."""
+        record = self.record
+        if self.form.is_bound or record.is_change or set(self.names).isdisjoint(missing_fields(record)):
+            return
+        source = earlier_of_another_kind(record, records)
+        if source is None:
+            return
+        note = f"{kind_of(source).label}から引き継ぎました。異なる場合は、修正してください。"
+        for name, value in carried_values(record, source).items():
+            if name in self.names:
+                self.form.initial[name] = value
+                self.form[name].help_text = note
 
     def _narrow_grounds(self) -> None:
         """To those that the law opens for this record; what is ticked stays, so that it can be taken back."""

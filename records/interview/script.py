@@ -27,6 +27,7 @@ class Question(interview.Question):
     alone: Sequence[str] = ()
     by_partner: Sequence[str] = ()
     optional: bool = False
+    separable: bool = False
     per_filing: bool = False
 
     @property

@@ -70,7 +70,7 @@ def test_a_provision_takes_its_kinds_from_its_items(client):
     assert [*refused.context["form"].errors] == ["kinds"]
     saved = send(client, record, "items", **ITEMS | {"items": "氏名、病歴"})
     assert record.kinds == ["family_register", "health"]
-    assert "候補として" in client.get(saved["Location"]).text
+    assert not client.get(saved["Location"]).context["messages"]
 
 
 def test_a_proposal_takes_the_subject_unless_a_person_titled_it_otherwise(client):

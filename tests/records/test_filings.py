@@ -194,6 +194,12 @@ def test_a_change_of_the_items_takes_the_cell_the_categories_the_day_and_the_rea
     assert WHEN_AND_WHY["reason"] in page.response.text
     again = press(clerk, clerk.open(question.url), "手続中の案件を開く")
     assert again.url == reverse("request_approval", args=[draft.proposal_id])
+    (link,) = again.root.xpath("//a[contains(., '変更する日') or contains(., '結合変更年月日')]")
+    day_page = clerk.press(again, link)
+    (box,) = day_page.root.xpath("//label[contains(., '変更する日')]/@for")
+    later = SOON + timedelta(days=14)
+    press(clerk, day_page, "保存", **{box.removeprefix("id_"): later.isoformat()})
+    assert KINDS[code].period(record.replaced_by.get())[0] == later
 
 
 @pytest.mark.sweep

@@ -6,6 +6,7 @@ from lxml import html
 from records.interview.script import questions
 from records.interview.services import answer_questions
 from records.models import Proposal
+from records.proposals.services.drafting import add_records
 from records.sheets.kinds import LINKAGE, OUTSOURCING
 from tests.records import factories as made
 from tests.records.test_interview import address, answer_all, clerk_of, send, start
@@ -83,6 +84,14 @@ def test_the_term_is_asked_without_a_last_day_and_a_released_form_still_sends_it
     send(client, contract, "partner", **PARTNER, term="one_year")
     assert send(client, contract, "terms", **TERMS).status_code == 303
     assert contract.answers["term"] == ["one_year"]
+
+
+def test_a_sheet_that_is_added_by_hand_is_offered_the_partner_and_the_first_day(client):
+    proposal = answer_all(client, start(client, "outsourcing"))[0].context["proposal"]
+    (linkage,) = add_records(proposal, kind=LINKAGE, activities=[], token=made.token(), actor=proposal.written_by)
+    form = client.get(address(linkage, "partner")).context["form"]
+    offered = [form[name].value() for name in ("partner_name", "linked_on", "linked_until")]
+    assert offered == ["見本株式会社", "R29.4.1", ""]
 
 
 def test_a_duplicate_is_named_once_as_soon_as_the_partner_is_known(client):

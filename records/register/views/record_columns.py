@@ -14,6 +14,7 @@ from common.templatetags.ui import chip, state_chip
 from common.templatetags.wording import wareki_dense
 from organization.department_names import full_name_of
 from records.importing.identifying import subject_of
+from records.models import RecordVersion
 from records.models.grounds import NumberData, SensitiveData
 from records.models.parts import GROUND_CODES
 from records.models.record_versions import OWNER
@@ -41,6 +42,12 @@ def _period(record: Any) -> str:
     return f"{wareki_dense(record.period_from)}〜{wareki_dense(record.period_to)}{goes_on}"
 
 
+def _shown_period(record: RecordVersion) -> str:
+    """「R9.2.15から」 alone would read as the day on which the contract began."""
+    is_later_part = record.is_change and getattr(record, "continues_from", None)
+    return _period(record) + ("（変更後）" if is_later_part else "")
+
+
 def _route(record: Any) -> str:
     return record.get_route_display() + (f" 類型{record.criterion_type}" if record.criterion_type else "")
 
@@ -62,7 +69,7 @@ _NUMBER = Column(
 )
 # By its first day; both fields of the sheet are blank but one.
 _PERIOD = Column(
-    "期間", _period, "num",
+    "期間", _shown_period, "num", export_value=_period,
     expression=Concat("period_from__start", "continues_from__start", output_field=StartTransform.output_field),
 )  # fmt: skip
 _ROUTE = Column("手続区分", _route, expression="route", export_label="経路")

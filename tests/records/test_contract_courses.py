@@ -233,5 +233,5 @@ def test_going_on_opens_a_change_of_the_last_day_from_the_day_after_it(ward, cli
     page = Visitor(ward.clerk).open(url_of("answer_ending", one_off(ward, "入力")))
     (url,) = page.root.xpath("//a[contains(., '継続（変更を起案）')]/@href")
     client.force_login(ward.clerk)
-    initial = client.get(url).context["form"].initial
-    assert (initial["starts_on"], initial.get("changes")) == (date(2026, 3, 11), ["period_to"])
+    form = client.get(url).context["form"]
+    assert (form.initial["period_from"], "period_to" in form.fields) == ("令和8年3月11日", True)

@@ -112,6 +112,7 @@ def test_the_contract_that_an_undone_renewal_revives_is_the_new_departments(ward
     assert [signed_in(user).get(page).status_code for user in (ward.taker, ward.giver)] == [200, 403]
 
 
+@pytest.mark.usefixtures("layouts")
 def test_the_record_whose_end_is_undone_is_the_new_departments_and_so_is_the_end(ward):
     move(ward)
     undoing.undo_acceptance(ward.end, reason=REASON, actor=ward.office)

@@ -230,8 +230,9 @@ def test_a_linkage_is_changed_from_february_on_its_page_although_april_is_accept
     april = change(ward, record, APRIL, provided_items="氏名、住所、生年月日", purpose="四月の目的")
     clerk = Visitor(ward.clerk)
     page = press(clerk, clerk.open(april.get_absolute_url()), "より前から")
-    send(clerk, page, starts_on=format_date(FEBRUARY), reason=WHY)
-    draft = made.edited(record.linkage.versions.get(status="draft"), received_items="残高", purpose="二月の目的")
+    question = clerk.press(page, page.root.xpath("//*[@id='cell-purpose']//a")[0])
+    send(clerk, question, purpose="二月の目的", starts_on=format_date(FEBRUARY), reason=WHY)
+    draft = made.edited(record.linkage.versions.get(status="draft"), received_items="残高")
     said = text(clerk.open(reverse("request_approval", args=[draft.proposal_id])))
     assert "「提供を受ける個人情報」は、その日以後も、今回の変更のとおり" in said
     assert "「電算結合の目的」は、その日以後は、予定の内容のまま" in said
@@ -427,7 +428,7 @@ def test_an_end_that_was_reported_is_called_off_and_no_certificate_is_asked_for(
     assert (on(MAY, contract), list(MissingCertificates(OUTSOURCING).rows(MAY))) == (contract, [])
     assert made.the_record(ending.proposal).status == "reported"
     assert "効力がなくなります" not in clerk.client.get(ending.proposal.get_absolute_url()).text
-    assert "終了・廃止（取りやめ）" in clerk.client.get(contract.get_absolute_url()).text
+    assert "終了・廃止（取りやめ）" in clerk.client.get(reverse("record_history", args=[OUTSOURCING, contract.pk])).text
     end(ward, on(TODAY, contract), MAY)
     assert (on(APRIL, contract), on(MAY, contract)) == (contract, None)
     with refused(DomainError, "変わっています"):

@@ -61,10 +61,10 @@ def plain(text: str) -> str:
 def _column_text(field: models.Field, snapshot: Snapshot) -> str:
     value = field.value_from_object(snapshot.version)
     if isinstance(value, PartialDate):
-        return _day_text(value)
+        return day_text(value)
     if isinstance(field, RowsField):
         days = [part.name for part in field.columns if part.is_date]
-        return field.in_words([row | {name: _day_text(date_in(row, name)) for name in days} for row in value])
+        return field.in_words([row | {name: day_text(date_in(row, name)) for name in days} for row in value])
     if field.name in _YES_NO:
         return _YES_NO[field.name].get(value, "")
     if codes := getattr(field.model, "CODE_LISTS", {}).get(field.name):
@@ -72,7 +72,7 @@ def _column_text(field: models.Field, snapshot: Snapshot) -> str:
     return plain(snapshot.names.shown(field, value))
 
 
-def _day_text(day: PartialDate) -> str:
+def day_text(day: PartialDate) -> str:
     """The form prints 以降継続 itself, whether it was typed or not."""
     if day.start is None:
         return ""

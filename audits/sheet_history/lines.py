@@ -6,6 +6,7 @@ from datetime import datetime
 from audits.sheet_history.approvals import Approval
 from audits.sheet_history.words import Piece, changed_words
 from audits.sheet_history.writes import Person, Write
+from history.stories import Chapter
 from web.sheet_margins import Cell
 
 
@@ -27,6 +28,7 @@ class MarginLine:
     cell: Cell | None
     credit: Credit | None
     remark: str = ""
+    has_reply: bool = False
 
     @property
     def is_changed(self) -> bool:
@@ -45,6 +47,28 @@ class FieldChange:
 
 
 @dataclass(frozen=True)
+class LaterVersion:
+    """An accepted version that takes effect after the one shown."""
+
+    chapter: Chapter
+    is_planned: bool
+
+    def __str__(self) -> str:
+        return f"{self.chapter.name}（{self.chapter.period}{'・予定' if self.is_planned else ''}）"
+
+
+@dataclass(frozen=True)
+class ReplyLine:
+    """A comment that was answered without a change."""
+
+    version_name: str
+    comment: str
+    written: Write
+    reply: str
+    answered: Write
+
+
+@dataclass(frozen=True)
 class ChangeLine:
     """The changes of one step that share a reason and an approval."""
 
@@ -54,6 +78,8 @@ class ChangeLine:
     author: Write | None  # of the request that the step carried out
     changes: list[FieldChange] = field(default_factory=list)
     is_of_fields: bool = True
+    acceptance: Credit | None = None  # only where nobody approved
+    later: LaterVersion | None = None
 
 
 @dataclass(frozen=True)
@@ -62,6 +88,7 @@ class Panel:
     lines: list[ChangeLine]  # newest first
     original: list[ChangeLine]
     remark: str = ""
+    replies: list[ReplyLine] = field(default_factory=list)  # newest first
 
 
 @dataclass(frozen=True)
@@ -82,6 +109,10 @@ class StepGroup:
     @property
     def is_folded(self) -> bool:
         return not self.lines[0].fields
+
+    @property
+    def step_keys(self) -> list[str]:
+        return [line.key for line in self.lines]
 
     @property
     def span(self) -> str:

@@ -9,12 +9,22 @@ from typing import Generic
 from audits.sheet_history.approvals import request_behind
 from audits.sheet_history.details import LINKS, details_of
 from audits.sheet_history.fields import TracedField
-from audits.sheet_history.lines import ChangeLine, Credit, FieldChange, MarginLine, Panel, StepGroup, StepLine
+from audits.sheet_history.lines import (
+    ChangeLine,
+    Credit,
+    FieldChange,
+    LaterVersion,
+    MarginLine,
+    Panel,
+    ReplyLine,
+    StepGroup,
+    StepLine,
+)
 from audits.sheet_history.orders import read_orders
 from audits.sheet_history.reasons import Reasons
 from audits.sheet_history.registers.base import Entry, Version
 from audits.sheet_history.replay import Replay, version_key
-from audits.sheet_history.steps import Edit, Step
+from audits.sheet_history.steps import Edit, Step, short_label
 from audits.sheet_history.writes import Write, read_names, read_writes
 from history.changes import Change
 from history.stories import Chapter, Story
@@ -23,6 +33,7 @@ from registry.coming import timeline_of
 from web.sheet_margins import Cell
 
 _DERIVED = "関連する記録から自動表示"
+_STAMPED_CELLS = ("registered_on", "changed_on")  # every filing sets its day
 _HIDDEN = "閲覧できない版での記入"
 
 
@@ -46,6 +57,12 @@ class SheetHistory(Generic[Version]):
         self._orders = read_orders(self.writes, shown)
         replay = Replay(self.writes, self._fields, self._names, self._requests)
         self._state = replay.versions.get(shown.pk)  # None for a row that was put in around the application
+        self._versions = replay.versions
+        self.later_versions = [
+            LaterVersion(chapter, is_planned=first_day > today)
+            for chapter in reversed(chapters)
+            if chapter.period and (first_day := chapter.version.valid_from or date.min) > (shown.valid_from or date.max)
+        ]
         self._steps = [step for step in replay.steps if self._visible_writes(step)]
         self._origin = next((edit for step in replay.steps for edit in step.edits), None)
         self._merged_into = replay.merged_into
@@ -57,12 +74,12 @@ class SheetHistory(Generic[Version]):
 
     @cached_property
     def unprinted(self) -> list[MarginLine]:
-        """Return the fields without a cell that anybody has ever filled in."""
+        """Return the fields without a cell that anybody has ever filled in or replied on."""
         texts = self._state.texts if self._state else {}
         return [
-            self._margin_line(self._key(field), field.label, texts[field.name], None)
+            self._margin_line(self._key(field), field.label, texts.get(field.name, ""), None)
             for field in self._fields
-            if field.cell not in self._cells and self._edits_in(self._key(field))
+            if field.cell not in self._cells and self._has_history(field.name)
         ]
 
     @property
@@ -73,19 +90,23 @@ class SheetHistory(Generic[Version]):
         return next((line for line in [*self.margin, *self.unprinted] if line.key == key), None)
 
     def latest_line(self) -> MarginLine | None:
-        """Return the cell that was changed last; of one step's, the first on the sheet."""
-        lines = self.margin or self.unprinted
-        changed = [line for line in lines if line.is_changed]
-        if not changed:
-            return next(iter(lines), None)
-        return max(changed, key=lambda line: self._edits_in(line.key)[-1].position)
+        """Return the cell that a person changed last; of one step's, the first on the sheet."""
+        return max(self.margin or self.unprinted, key=self._recency, default=None)
 
     def cell_panel(self, line: MarginLine) -> Panel:
         edits = self._visible(self._edits_in(line.key))
-        lines = self._change_lines(edits, with_labels=len(self._fields_in(line.key)) > 1)[::-1]
-        changes = [change for change in lines if not change.credit.is_original]
-        original = [change for change in lines if change.credit.is_original]
-        return Panel(f"「{line.label}」の変更", changes, original, line.remark)
+        with_labels = len(self._fields_in(line.key)) > 1
+        lines = self._change_lines(edits, with_labels=with_labels)
+        for later, its_edits in self._later_edits(line.key).items():
+            lines += [replace(change, later=later) for change in self._change_lines(its_edits, with_labels=with_labels)]
+        changes = [change for change in reversed(lines) if not change.credit.is_original]
+        original = [change for change in reversed(lines) if change.credit.is_original]
+        return Panel(f"「{line.label}」の変更", changes, original, line.remark, self._replies_in(line.key))
+
+    def changed_panels(self) -> list[Panel]:
+        """Return the panel of every cell with a change or a reply, in the order of the sheet."""
+        panels = [self.cell_panel(line) for line in [*self.margin, *self.unprinted]]
+        return [panel for panel in panels if panel.lines or panel.replies]
 
     def step_of(self, key: str) -> Step | None:
         """Return the step that wrote the history row with this key."""
@@ -130,10 +151,45 @@ class SheetHistory(Generic[Version]):
     def _fields_in(self, key: str) -> list[TracedField]:
         return [field for field in self._fields if self._key(field) == key]
 
-    def _edits_in(self, key: str) -> list[Edit]:
-        by_field = self._state.edits if self._state else {}
+    def _edits_in(self, key: str, later: LaterVersion | None = None) -> list[Edit]:
+        state = self._versions[later.chapter.version.pk] if later else self._state
+        by_field = state.edits if state else {}
         edits = [edit for field in self._fields_in(key) for edit in by_field.get(field.name, [])]
         return sorted(edits, key=lambda edit: (not edit.is_original, edit.position))
+
+    def _later_edits(self, key: str) -> dict[LaterVersion, list[Edit]]:
+        """Return what each later version adds. A correction of several versions counts once."""
+        known = {(edit.step, edit.field, edit.after) for edit in self._edits_in(key)}
+        found = {}
+        for later in self.later_versions:
+            edits = self._visible(self._edits_in(key, later))
+            found[later] = [edit for edit in edits if (edit.step, edit.field, edit.after) not in known]
+            known.update((edit.step, edit.field, edit.after) for edit in edits)
+        return found
+
+    def _replies_in(self, key: str) -> list[ReplyLine]:
+        lines = []
+        for comment, answer in self._reasons.replies_on(key, self._fields_in(key)):
+            if comment.version is not None and comment.version in self.chapters:
+                name = self._chapter(comment.version).name
+                reply = answer.row.serializable_value("reply")
+                lines.append(ReplyLine(name, comment.text, comment.written, reply, answer))
+        return lines[::-1]
+
+    def _has_history(self, key: str) -> bool:
+        return bool(self._edits_in(key) or any(self._later_edits(key).values()) or self._replies_in(key))
+
+    def _recency(self, line: MarginLine) -> tuple[bool, bool, int]:
+        edits = self._visible(self._edits_in(line.key))
+        for later, its_edits in self._later_edits(line.key).items():
+            if later.is_planned:
+                edits += its_edits
+        ranks = [
+            (line.key not in _STAMPED_CELLS, self._credit(edit.step).person.pk is not None, edit.position)
+            for edit in edits
+            if not edit.is_original
+        ]
+        return max(ranks, default=(False, False, 0))
 
     def _edits_of(self, step: Step) -> list[Edit]:
         return sorted(self._visible(step.edits), key=lambda edit: self._fields.index(edit.field))
@@ -150,7 +206,7 @@ class SheetHistory(Generic[Version]):
         return [write for write in step.writes if version_key(write) in (None, *self.chapters)]
 
     def _margin_line(self, key: str, label: str, text: str, cell: Cell | None) -> MarginLine:
-        line = MarginLine(key, label, text, cell, None)
+        line = MarginLine(key, label, text, cell, None, has_reply=bool(self._replies_in(key)))
         if not self._fields_in(key):
             return replace(line, remark=_DERIVED)
         edits = self._edits_in(key)
@@ -179,7 +235,9 @@ class SheetHistory(Generic[Version]):
         for edit in edits:
             reason = self._reasons.of(edit)
             new = ChangeLine(self._credit_of(edit), reason, edit.approval, self._author(edit.step))
-            line = lines.setdefault((edit.step, edit.is_original, reason, edit.approval), new)
+            if (accepted := edit.acceptance) and not edit.approval:
+                new = replace(new, acceptance=Credit(short_label(accepted), accepted.when, accepted.person))
+            line = lines.setdefault((edit.step, edit.is_original, reason, edit.approval, new.acceptance), new)
             change = FieldChange(edit.field.label if with_labels else "", edit.before, edit.after)
             if change not in line.changes:  # a correction writes the same into several versions
                 line.changes.append(change)

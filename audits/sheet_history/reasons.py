@@ -1,6 +1,6 @@
 """Why a field was edited: the reviewer's comment, the reason typed with the step, or that of its filing."""
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 
 from audits.sheet_history.fields import TracedField
 from audits.sheet_history.registers.base import Comment, Entry, Version
@@ -27,11 +27,26 @@ class Reasons:
             return step.reason
         return self._replay.versions[edit.version].reason or self._of_filings[edit.version]
 
+    def replies_on(self, key: str, fields: Sequence[TracedField]) -> Iterator[tuple[Comment, Write]]:
+        """Yield each 修正せずに回答 on a cell, after its comment."""
+        for comment in self._comments:
+            if comment.place == key or any(self._is_about(comment, field) for field in fields):
+                yield from ((comment, answer) for answer in comment.answers if "reply" in answer.changed_columns)
+
     def _asked_for(self, edit: Edit, returned: Write) -> str:
         comments = [comment for comment in self._comments if self._return_of(comment) is returned]
-        if not comments:
+        quotes = [_quoted(comment) for comment in comments if self._is_about(comment, edit.field)]
+        quotes += [f"同じ案件の別の記録票への、{_quoted(comment)}" for comment in self._answered_elsewhere(edit)]
+        if not comments and not quotes:
             return f"差戻しの理由「{returned.reason}」"
-        return "\n".join(_quoted(comment) for comment in comments if self._is_about(comment, edit.field))
+        return "\n".join(quotes)
+
+    def _answered_elsewhere(self, edit: Edit) -> Iterator[Comment]:
+        """Yield the comments on other sheets that the request which saved the edit has settled."""
+        saves = [save for save in edit.saves if save.request_id]
+        for comment in self._comments:
+            if comment.version is None and any(save.goes_with(mark) for save in saves for mark in comment.answers):
+                yield comment
 
     def _return_of(self, comment: Comment) -> Write | None:
         returns = [step.returned for step in self._replay.steps if step.returned and step.version == comment.version]

@@ -21,6 +21,7 @@ from history.changes import Names
 _CARRIES = ("carry_change", "carry_correction")
 _UNDOS = ("undo_", "cancel_")
 _RETURNS = ("return_", "send_back_")
+_ACCEPTANCES = ("register_activity", "register_personal_file", "accept_proposal")
 _DRAFT = "draft"
 
 
@@ -44,6 +45,14 @@ class VersionState:
     @property
     def is_draft(self) -> bool:
         return self.last.status == _DRAFT
+
+    def note_decision(self, write: Write) -> None:
+        """Whoever approved or accepted it read only the last text of each field."""
+        standing = [edits[-1] for edits in self.edits.values() if edits and edits[-1].version == self.pk]
+        for edit in standing:
+            edit.approval = approval_in(write) or edit.approval
+            if write.action in _ACCEPTANCES:
+                edit.acceptance = write
 
 
 class Replay:
@@ -98,12 +107,8 @@ class Replay:
         elif write.status not in (_DRAFT, "withdrawn"):
             version.was_handed_on = True
             version.returned = None
-        was_waiting = write.former_status in (_DRAFT, "awaiting_head", "submitted")
-        if was_waiting and (approval := approval_in(write)):
-            # The approver read only the last text of each field.
-            for edits in version.edits.values():
-                if edits and edits[-1].version == version.pk:
-                    edits[-1].approval = approval
+        if write.former_status in (_DRAFT, "awaiting_head", "submitted"):
+            version.note_decision(write)
 
     def _versions_in(self, operation: Sequence[Write]) -> list[VersionState]:
         keys = {version_key(write) for write in operation}
@@ -202,6 +207,7 @@ class Replay:
             before = earlier.before
         if before != text:
             edit = Edit(step, version.pk, traced, before, text, step.writes[-1].when, self._position, is_original)
+            edit.saves = [*earlier.saves, step.writes[-1]] if earlier else [step.writes[-1]]
             step.edits.append(edit)
             edits.append(edit)
         version.edits[traced.name] = edits

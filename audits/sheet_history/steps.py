@@ -20,6 +20,8 @@ _SHORT_LABELS = {
     "transfer_activity": "移管",
     "complete_activity_transfer": "移管",
     "import_register": "取込み",
+    "load_demo": "取込み",
+    "accept_proposal": "受理",
     "migrate_record": "移行",
     "record_contract": "契約内容の登録",
     "register_activity": "登録",
@@ -55,7 +57,7 @@ class Step:
 
     def label(self, version_name: str) -> str:
         if self.phase is None:
-            return _SHORT_LABELS.get(self.first.action, self.first.label)
+            return short_label(self.first)
         return {
             Phase.CREATION: "作成",
             Phase.DRAFT: "下書きの編集",
@@ -75,6 +77,12 @@ class Edit:
     position: int  # of its operation, since a clock can be set back
     is_original: bool  # the entry began with it
     approval: Approval | None = None
+    acceptance: Write | None = None  # the office's 登録 or 受理
+    saves: list[Write] = field(default_factory=list)
+
+
+def short_label(write: Write) -> str:
+    return _SHORT_LABELS.get(write.action, write.label)
 
 
 def is_drafting(action: str) -> bool:

@@ -1,4 +1,7 @@
-"""変更履歴 of one entry. `?as_of=` or `?version=` chooses the sheet, and `?cell=` or `?step=` the panel."""
+"""変更履歴 of one entry. `?as_of=` or `?version=` chooses the sheet, and `?cell=` or `?step=` the panel.
+
+`?print=1` lays it out for paper, with the panels of all changed cells.
+"""
 
 from datetime import date
 
@@ -60,7 +63,7 @@ def _render(request: SignedInRequest, entry: Entry[Version], default: Version) -
     if has_day:
         shown = _in_force(entry, asked.day) or shown
     history = SheetHistory(entry, shown, today)
-    context = {
+    context: dict[str, object] = {
         "history": history,
         "title": entry.title(shown),
         "proposal": entry.proposal(shown),
@@ -72,8 +75,10 @@ def _render(request: SignedInRequest, entry: Entry[Version], default: Version) -
         "has_day": has_day,
         "is_in_force": shown.in_force(asked.day),
         "verdict": verdict_on(history.writes, today) if rules.may(request.user, "trail_check_list") else None,
-        **_selection(request, history),
     }
+    if request.GET.get("print"):
+        return render(request, "audits/sheet_history/print.html", context | {"is_print": True, "opens_unprinted": True})
+    context.update(_selection(request, history))
     return render(request, "audits/sheet_history/page.html", context)
 
 

@@ -14,8 +14,9 @@ from typing import Any
 
 from django.db import models
 
+from audits.sheet_history.fields import day_text
 from audits.trail import codes, registers
-from common.wareki import format_date
+from common.wareki import PartialDate, format_date
 from history import changes
 from history.changes import UNREAD_FIELDS, Change, Entry
 from history.links import Link
@@ -23,10 +24,12 @@ from history.sealed import SealedField
 from printing import catalog, parts
 from printing.errors import UnknownSheet
 from printing.part_names import label_of
+from registry.models import ActivityVersion
 
 # A retired code, or a value that was tampered with, is shown as it is stored.
 _UNREADABLE = (LookupError, TypeError, ValueError, AttributeError, UnknownSheet)
 _WORDING = "printing.sheetlayout.wording"
+_REGISTERED_ON = "registry.activityversion.registered_on"
 # Models whose `__str__` is a code, and models whose `__str__` ends in an ISO date.
 _NAMED_BY_CODE = {
     "records.papersection",
@@ -89,8 +92,16 @@ def _named(change: Change, field: Any, before: Any, after: Any, layouts: codes.L
         if key == _WORDING:
             return _wording(change.label, before, after)
         sides = ((before, change.before), (after, change.after))
-        return [Change(change.label, *(text and _text(key, field, row, text, layouts) for row, text in sides))]
+        label = _day_label(after.instance) if key == _REGISTERED_ON else change.label
+        return [Change(label, *(text and _text(key, field, row, text, layouts) for row, text in sides))]
     return [change]
+
+
+def _day_label(version: ActivityVersion) -> str:
+    """One column fills two cells of the sheet, and a 移管 copies whichever day came last."""
+    if not version.replaces_id:
+        return "登録年月日"
+    return "登録・変更年月日" if version.moved else "変更年月日"
 
 
 def _text(key: str, field: Any, row: Any, text: str, layouts: codes.Layouts) -> str:
@@ -99,6 +110,8 @@ def _text(key: str, field: Any, row: Any, text: str, layouts: codes.Layouts) -> 
         return codes.NAMERS[key](value, row, layouts)
     if field.remote_field is not None:
         return subject(field.related_model._meta.label_lower, text)
+    if isinstance(value, PartialDate) and value.start:
+        return day_text(value) + ("以降継続" if value.is_open else "")
     if isinstance(field, models.TimeField):
         return f"{value.hour}時{value.minute:02}分"
     return codes.listed(value) if isinstance(value, dict) and not hasattr(field, "in_words") else text

@@ -6,6 +6,7 @@ from dataclasses import dataclass
 from datetime import date
 from typing import Any
 
+from django.db.models import Q
 from django.http import Http404
 from django.utils import timezone
 from django.utils.safestring import SafeString
@@ -14,7 +15,7 @@ from audits.sheet_history.links import history_url
 from audits.trail import display, registers
 from common.wareki import format_date
 from file_register import presenting as files
-from file_register.models import FileActivity, PersonalFile, PersonalFileVersion
+from file_register.models import CellComment, FileActivity, PersonalFile, PersonalFileVersion
 from history import deleted
 from history.chain import tables
 from history.changes import Change, Entry, entries, trails_of
@@ -25,7 +26,7 @@ from organization.models import User
 from printing import sheets
 from printing.errors import NoLayout
 from records.contracts.services.supervision import entries_of
-from records.models import RecordVersion
+from records.models import RecordVersion, ReviewComment
 from records.register import stories
 from records.sheets.kinds import KINDS
 from registry import presenting as activities
@@ -51,14 +52,19 @@ def _whole(user: User, row: Any) -> tuple[Story, list[Any]]:
         row = row.version
     if isinstance(row, Activity | ActivityVersion):
         story = activities.story(user, getattr(row, "activity", row))
-        return story, [form for version in story.versions for form in version.collecting_forms.all()]
+        forms = [form for version in story.versions for form in version.collecting_forms.all()]
+        of_filings = Q(activity_version__in=story.versions) | Q(file_version__filed_with__in=story.versions)
+        return story, [*forms, *CellComment.objects.filter(of_filings)]
     if isinstance(row, PersonalFile | PersonalFileVersion) and not getattr(row, "is_published_copy", False):
-        return files.story(user, getattr(row, "file", row)), []
+        story = files.story(user, getattr(row, "file", row))
+        of_filings = Q(file_version__in=story.versions) | Q(activity_version__companions__in=story.versions)
+        return story, list(CellComment.objects.filter(of_filings).distinct())
     if isinstance(record := row.versions.first() if isinstance(row, _RECORDS) else row, RecordVersion):
         story = stories.story(user, record)
         proposals = dict.fromkeys(one.proposal for one in story.versions)
         supervision = [row for one in entries_of(record).prefetch_related("files") for row in (one, *one.files.all())]
-        return story, [getattr(record, record.IDENTITY), *proposals, *supervision]
+        comments = ReviewComment.objects.told().filter(proposal__in=list(proposals))
+        return story, [getattr(record, record.IDENTITY), *proposals, *comments, *supervision]
     return Story([], [row]), []
 
 

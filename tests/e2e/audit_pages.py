@@ -101,6 +101,7 @@ def changes():
         Page("recorded_changes", "kansa", ["records.linkageversion", record.pk], query=f"?than={today}"),
         Page("recorded_changes", "kansa", ["registry.activity", record.activity_id], query="?entered_by="),
         Page("record_history", "kansa", [LINKAGE, record.pk]),
+        Page("record_history", "kansa", [LINKAGE, record.pk], query="?print=1"),
         Page("record_history", "shuno-tanto", [LINKAGE, record.pk], query="?cell=purpose&as_of=H1.1.8"),
         Page("recorded_changes", "kansa", ["organization.user", person("kansa").pk], query="?as_of=H1.1.8"),
         Page("unusual_changes", "kansa"),

@@ -2,7 +2,7 @@
 
 from abc import ABC, abstractmethod
 from collections.abc import Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from datetime import date
 from typing import Generic, TypeVar
 
@@ -29,10 +29,11 @@ class PageLink:
 class Comment:
     """A reviewer's comment that went back with a return."""
 
-    version: int
+    version: int | None  # None on another sheet of the same filing
     place: str  # a field's name or a cell's key
     text: str
     written: Write
+    answers: list[Write] = field(default_factory=list)  # a reply, or the mark that a correction left
 
 
 class Entry(ABC, Generic[Version]):

@@ -40,12 +40,16 @@ class FiledEntry(Entry[Filed]):
     def comments(self) -> list[Comment]:
         versions = type(self.versions[0]).objects.filter(pk__in=[version.pk for version in self.versions])
         readable = rules.permitted(versions, self._reader, "read_cell_comments")
-        sent = CellComment.history.filter(**{f"{self.comment_column}__in": readable}, action__startswith="return_")
-        return [
-            Comment(write.row.serializable_value(self.comment_column), write.row.cell, write.row.text, write)
-            for write in read_writes(sent)
-            if isinstance(write.row, CellComment)
-        ]
+        sent: list[Comment] = []
+        latest: dict[int, Comment] = {}  # a later return reuses the row
+        for write in read_writes(CellComment.history.filter(**{f"{self.comment_column}__in": readable})):
+            row = write.row
+            if isinstance(row, CellComment) and write.action.startswith("return_"):
+                latest[row.pk] = Comment(row.serializable_value(self.comment_column), row.cell, row.text, write)
+                sent.append(latest[row.pk])
+            elif row.pk in latest:
+                latest[row.pk].answers.append(write)
+        return sent
 
 
 def declared_columns(model: type[Model], declared: Sequence[EntryField]) -> Iterator[TracedField]:

@@ -11,6 +11,7 @@ from audits.sheet_history.approvals import RENEWALS, Request, renewal_requests
 from audits.sheet_history.fields import Snapshot, TracedField, column
 from audits.sheet_history.registers.base import Comment, Entry, PageLink
 from audits.sheet_history.writes import Write, read_writes
+from records.filings.topics import column_of
 from records.interview import script, stored
 from records.models import CommentState, PeriodEnd, RecordVersion, RenewalBatch, RenewalLine, ReviewComment
 from records.sheets.kinds import LINKAGE, OUTSOURCING, RecordKind
@@ -86,11 +87,16 @@ class RecordEntry(Entry[RecordVersion]):
     def comments(self) -> list[Comment]:
         first_writes: dict[int, Write] = {}
         sent: dict[int, Comment] = {}
-        for write in read_writes(ReviewComment.history.filter(**self._of_own_filings)):
+        proposals = {version.pk: version.proposal_id for version in self.versions if self.may_read_filing(version)}
+        for write in read_writes(ReviewComment.history.filter(proposal__in=proposals.values())):
             row = write.row
             written = first_writes.setdefault(row.pk, write)
             if isinstance(row, ReviewComment) and row.state == CommentState.OPEN:
-                sent[row.pk] = Comment(row.serializable_value(self._column), row.field, row.text, written)
+                about = row.serializable_value(self._column)
+                version = about if about in proposals else None
+                sent.setdefault(row.pk, Comment(version, column_of(row.field), row.text, written))
+            elif row.pk in sent:
+                sent[row.pk].answers.append(write)
         return list(sent.values())
 
     def proposal(self, version: RecordVersion) -> PageLink | None:

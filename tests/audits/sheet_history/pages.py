@@ -1,9 +1,14 @@
 """Reads the history page as a person does."""
 
+from io import BytesIO
+from zipfile import ZipFile
+
 from django.test import Client
 from lxml import html
 
 from audits.sheet_history.links import history_url
+from tests.ending import end_transaction
+from tests.printing.papers import text_of
 
 
 def words(element):
@@ -44,6 +49,16 @@ class HistoryPage:
 
     def on(self, day):
         return HistoryPage(self.client, f"{self.path}?as_of={day}")
+
+    def link(self, text):
+        return self._follow(self.root.xpath("//main//a[contains(., $text)]", text=text)[0])
+
+    def evidence(self):
+        """Return the text of changes.pdf, without spaces."""
+        end_transaction()
+        (url,) = self.root.xpath("//main//a[contains(., '証拠ファイル')]/@href")
+        with ZipFile(BytesIO(self.client.get(url).content)) as archive:
+            return "".join(text_of(archive.read("changes.pdf")).split())
 
     def _follow(self, link):
         return HistoryPage(self.client, self.path + link.get("href").partition("#")[0])

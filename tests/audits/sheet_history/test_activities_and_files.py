@@ -8,7 +8,7 @@ from django.utils import timezone
 
 from exchange.lives import Entry, Life
 from file_register import services as files
-from file_register.interview.comment_services import return_filing
+from file_register.interview.comment_services import reply_to_comment, return_filing
 from file_register.migrating import FileWriter
 from file_register.services.corrections import correct_personal_file
 from history.writing import SYSTEM
@@ -185,3 +185,24 @@ def test_a_correction_after_a_return_quotes_the_comment_to_those_who_could_read_
         page = history_of(version, reader).cell("purpose")
         assert page.credit("purpose") == ("差戻し後の修正", "起案者")
         assert ("審査者のコメント「対象も記載」" in page.panel[0]) == (reader != ward.stranger)
+
+
+def test_a_change_without_a_head_names_who_registered_it_and_keeps_its_replies(ward):
+    draft = activities.revise_activity(registered_activity(ward.department), reason="法改正のため", actor=ward.clerk)
+    draft = activities.edit_activity(draft, values={"media": "別の記載"}, lock=draft.lock, actor=ward.clerk)
+    line = SimpleNamespace(version=draft, key="purpose", label="業務の目的", text=draft.purpose)
+    for comment, reply in [("対象も記載", "別欄に記載"), ("効果も記載", "効果は未定")]:
+        draft = filings.submit(draft, actor=ward.clerk, to="submitted")
+        draft = return_filing(draft, reason="", comments=[(line, comment)], actor=ward.office)
+        reply_to_comment(draft, cell="purpose", reply=reply, actor=ward.clerk)
+    draft = filings.submit(draft, actor=ward.clerk, to="submitted")
+    version = activities.register_activity(draft, on=APRIL, actor=ward.office)
+    page = history_of(version, ward.auditor)
+    assert "別の記載" in page.panel[0]
+    assert page.panel[0].endswith("承認 記録なし 登録 情報公開課 審査者 R7.4.1")
+    _, first, _ = page.cell("purpose").panel
+    assert "コメント 対象も記載" in first
+    assert first.endswith("回答 別欄に記載")
+    assert "別欄に記載" not in history_of(version, ward.stranger).cell("purpose").text
+    paper = page.evidence()
+    assert [text for text in ("対象も記載", "別欄に記載", "変更年月日：令和7年4月1日") if text not in paper] == []

@@ -13,15 +13,16 @@ from audits.services.trail_checks import check_trail
 from audits.sheet_history.links import history_url
 from audits.trail import indexing
 from common.fields import typed_date
-from history.writing import SYSTEM
+from history.writing import SYSTEM, request_id
 from organization.models import Role
 from organization.paper_approvals import PaperApproval
 from records.contracts.services import renewals
 from records.contracts.services.contracts import record_contract
+from records.filings.services import reply_to_comment
 from records.proposals.services import drafting, settling, steps
 from records.register.services import amending
 from records.register.services.reversals import undo_contract
-from records.review.services.comments import Place, comment_on_proposal
+from records.review.services.comments import Place, answering_comments, comment_on_proposal
 from records.sheets.kinds import KINDS, LINKAGE, OUT_OF_PURPOSE
 from records.states import Route
 from registry.coming import Plan
@@ -120,6 +121,11 @@ def test_each_cell_is_credited_to_the_change_and_then_to_each_other_way(ward, tr
     assert "理由 法改正のため 承認 収納課 承認者 R5.9.1" in page.cell("purpose").panel[0]
     earlier = page.on("R5.9.30")
     assert {earlier.margin[key] for key in earlier.printed} == {"作成 R5.9.1 起案者", "記入なし"}
+    planned = "第2版（令和5年10月1日から・予定）"
+    assert planned in earlier.cell("purpose").panel[0]
+    assert earlier.link(planned).credit("purpose") == CHANGED
+    on_paper = page.link("印刷プレビュー").panel
+    assert sum("理由 法改正のため 承認 収納課 承認者" in line for line in on_paper) >= len(page.printed)
 
     travel(date(2023, 11, 1))
     correct(ward, second, responsible="正しい課長")
@@ -173,6 +179,33 @@ def test_each_correction_after_a_return_has_the_comment_of_that_return(ward):
     assert page.added[0] == "郵送の"
     assert "理由 記録なし" in page.cell("responsible").panel[0]
     assert "も記載" not in history_of(record, ward.stranger).text
+
+
+def test_a_reply_and_a_comment_that_the_same_save_settled_on_another_sheet(ward):
+    record = drafted(ward, linked_until="R20.3.31")
+    (other,) = drafting.add_records(record.proposal, kind=LINKAGE, activities=[], token=token(), actor=ward.clerk)
+    edit(other, ward.clerk, **VALUES["linkage"] | UNDER_THE_ACT.get("linkage", {}) | CONFIRMED)
+    proposal = submit(ward, record)
+    for part, name, text in [(other, "purpose", "効果も記載"), (record, "provided_items", "必要ですか")]:
+        places = [Place(name, "欄", "", name)]
+        comment_on_proposal(proposal, part=part, places=places, texts={name: text}, actor=ward.office)
+    steps.return_proposal(proposal, reason="コメントのとおり", actor=ward.office)
+    settled, kept = proposal.comments.all()
+    with request_id("first"), answering_comments(proposal, answers={settled.pk: True}, actor=ward.clerk):
+        edit(record, ward.clerk, purpose="改めた目的")
+    with request_id("second"):
+        edit(record, ward.clerk, responsible="別の課長")
+    reply_to_comment(proposal, comment=kept.pk, reply="連絡に使用", actor=ward.colleague)
+    page = history_of(record, ward.auditor)
+    assert "審査者のコメント「効果も記載」" in page.cell("purpose").panel[0]
+    assert "理由 記録なし" in page.cell("responsible").panel[0]
+    assert [key for key, line in page.margin.items() if "回答あり" in line] == ["items"]
+    reply = page.cell("items").panel[0]
+    assert "同僚 コメント 必要ですか 情報公開課 審査者" in reply
+    assert reply.endswith("回答 連絡に使用")
+    assert "連絡に使用" not in history_of(other, ward.auditor).cell("items").text
+    paper = page.evidence()
+    assert [text for text in ("効果も記載", "連絡に使用", "令和20年3月31日") if text not in paper] == []
 
 
 def test_a_copy_another_spelling_and_a_text_typed_back_are_no_changes(ward):

@@ -1,11 +1,12 @@
 """What the templates of the history show."""
 
 from dataclasses import dataclass, field
-from datetime import datetime
+from datetime import date, datetime
 
 from audits.sheet_history.approvals import Approval
 from audits.sheet_history.words import Piece, changed_words
 from audits.sheet_history.writes import Person, Write
+from common.wareki import format_date
 from history.stories import Chapter
 from web.sheet_margins import Cell
 
@@ -51,10 +52,11 @@ class LaterVersion:
     """An accepted version that takes effect after the one shown."""
 
     chapter: Chapter
+    first_day: date
     is_planned: bool
 
     def __str__(self) -> str:
-        return f"{self.chapter.name}（{self.chapter.period}{'・予定' if self.is_planned else ''}）"
+        return f"{self.chapter.name}（{format_date(self.first_day)}から{'・予定' if self.is_planned else ''}）"
 
 
 @dataclass(frozen=True)

@@ -59,7 +59,7 @@ class SheetHistory(Generic[Version]):
         self._state = replay.versions.get(shown.pk)  # None for a row that was put in around the application
         self._versions = replay.versions
         self.later_versions = [
-            LaterVersion(chapter, is_planned=first_day > today)
+            LaterVersion(chapter, first_day, is_planned=first_day > today)
             for chapter in reversed(chapters)
             if chapter.period and (first_day := chapter.version.valid_from or date.min) > (shown.valid_from or date.max)
         ]

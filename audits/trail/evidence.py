@@ -35,6 +35,8 @@ from printing import output, pdf
 # More changes than anybody reads on paper; a search is narrowed first. A record's evidence has all of its changes.
 MOST = 500
 AT_ONCE = 50  # a browser's file of more changes is made by a job
+_LETTERS_IN_LINE = 25  # of 変更の内容
+_LINES_ON_PAGE = 55
 VERIFIER = Path(__file__).with_name("verify.py")
 
 
@@ -93,8 +95,16 @@ def printed(evidence: Evidence) -> bytes:
     for change in changes:
         name = evidence.versions.get((change.register, change.record))
         change.subject = name or display.subject(change.register, change.subject)
-    fragment = render_to_string("audits/_sheet_evidence.html", {"evidence": evidence, "changes": changes})
+    long_rows = {change.sequence for change in changes if _exceeds_page(change)}
+    context = {"evidence": evidence, "changes": changes, "long_rows": long_rows}
+    fragment = render_to_string("audits/_sheet_evidence.html", context)
     return pdf.render(output.checked([fragment], allow_missing=True), title=f"変更履歴 {evidence.title}")
+
+
+def _exceeds_page(change: IndexedChange) -> bool:
+    """Keeping such a row in one piece would only leave an empty page before it."""
+    lines = [line for parts in change.changes for line in " ".join(parts).splitlines()]
+    return sum(len(line) // _LETTERS_IN_LINE + 1 for line in lines) > _LINES_ON_PAGE
 
 
 def _chain(links: Iterable[Link], last: Link | None) -> str:

@@ -184,7 +184,11 @@ def test_each_correction_after_a_return_has_the_comment_of_that_return(ward):
 def test_a_reply_and_a_comment_that_the_same_save_settled_on_another_sheet(ward):
     record = drafted(ward, linked_until="R20.3.31")
     (other,) = drafting.add_records(record.proposal, kind=LINKAGE, activities=[], token=token(), actor=ward.clerk)
-    edit(other, ward.clerk, **VALUES["linkage"] | UNDER_THE_ACT.get("linkage", {}) | CONFIRMED)
+    edit(
+        other,
+        ward.clerk,
+        **VALUES["linkage"] | CONFIRMED | {"partner_name": "別の会社"} | UNDER_THE_ACT.get("linkage", {}),
+    )
     proposal = submit(ward, record)
     for part, name, text in [(other, "purpose", "効果も記載"), (record, "provided_items", "必要ですか")]:
         places = [Place(name, "欄", "", name)]

@@ -90,11 +90,13 @@ class EntryPage:
         """By action, those of the pending version. A request for 廃止 has no words to edit."""
         if self.pending is None:
             return {}
+        is_returned = self.pending.return_reason and not self.pending.ends_on
+        submit_label = "差戻しに対応" if is_returned else _submit_label()
         return {
             **({} if self.pending.ends_on else self.editors),
             self.register.withdraw: Button("取下げ", icon="dash"),
             self.register.send_back: Button("差戻し", "btn-d", "back"),
-            self.register.submit: Button(_submit_label(), "btn-p", "chev"),
+            self.register.submit: Button(submit_label, "btn-p", "chev"),
             self.register.approve: Button("確認して承認", "btn-p", "check"),
             self.register.register: Button("登録", "btn-p", "check"),
         }

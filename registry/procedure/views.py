@@ -64,7 +64,8 @@ class FilingView(ServiceFormView):
             and (day := timeline_of(parts[0]).wanted_day(parts[0]))
             and (parts[0].replaces_id or day > self.today)
         ):
-            submission.insert(0, ("効力発生の希望日", format_date(day)))
+            label = "変更する日" if parts[0].replaces_id else "効力発生の希望日"
+            submission.insert(0, (label, format_date(day)))
         context = {"filing": filings.summaries(parts), "submission": submission, "merges": list(merge_notes(parts))}
         context["duplicates"] = near_duplicates(parts)
         return super().get_context_data(**kwargs) | context | {"ending": links_to(filings.ending_with(parts[0]))}

@@ -116,6 +116,7 @@ def rename(user, url, answer, **typed):
     if answer is None:
         return page
     assert (page.status, page.root.xpath("//input[@name='same_company'][@checked]")) == (422, [])
+    assert "まだ保存していません" in page.response.text
     button = next(button for button in page.primary() if button.tag == "button")
     return Visitor(user).press(page, button, {"same_company": answer})
 

@@ -124,6 +124,18 @@ def test_a_returned_filing_opens_on_its_comment_and_goes_on_once_all_are_answere
     assert "実績どおりです。" in review.response.text
 
 
+def test_only_the_department_opens_a_cell_and_only_in_a_draft():
+    record = made.the_record(made.draft(OUTSOURCING))
+    routes = ("answer_cell", "open_sheet")
+    urls = [reverse(route, args=[OUTSOURCING, record.pk], query={"cell": "purpose"}) for route in routes]
+    clerk = clerk_of(record.proposal)
+    stranger = Visitor(person(Role.CLERK, made.section("別の課")))
+    assert [clerk.open(url).status for url in urls] == [200, 200]
+    assert [stranger.open(url).status for url in urls] == [404, 404]
+    steps.request_approval(record.proposal, actor=SYSTEM)
+    assert [clerk.open(url).status for url in urls] == [403, 403]
+
+
 def test_a_sentence_opens_its_own_choice(client):
     answer_all(client, start(client, "outsourcing"))
     proposal = Proposal.objects.get()

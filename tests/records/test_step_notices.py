@@ -44,7 +44,8 @@ def test_clerk_and_head_are_told_with_the_way_to_the_file(file, step, words):
         <= {notice.user_id for notice in told}
         <= set(proposal.department.assignments.values_list("user", flat=True))
     )
-    assert {notice.url for notice in told} == {reverse("view_proposal", args=[proposal.pk])}
+    route = "resume_proposal" if "差し戻し" in words else "view_proposal"
+    assert {notice.url for notice in told} == {reverse(route, args=[proposal.pk])}
     assert all(f"案件「{proposal.title}」{words}" in notice.text for notice in told)
 
 

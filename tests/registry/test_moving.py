@@ -17,6 +17,7 @@ GO_OVER = {
     "replaced_by": "a change under way goes on from the new version",
     "collecting_forms": "the lines in use are copied",
     "companions": "they point to a filing under way, which goes on from the new version",
+    "comments": "they are about the filing of the old version, and stay in its history",
     "scans": "the paper is that of the old version; the page of the business shows the scans of all its versions",
 }
 

@@ -177,7 +177,7 @@ def test_the_department_gives_the_day_of_a_change_and_the_office_is_proposed_it(
     page = press(clerk, clerk.open(timeline_of(ward.version).url(ward.version)), "内容が変わる")
     page = press(clerk, page, "変更：要配慮個人情報")
     page = send(clerk, page, has_sensitive="True", starts_on=format_date(FEBRUARY), reason=WHY)
-    assert f"効力発生の希望日 {format_date(FEBRUARY)}" in text(page).replace("希望日令", "希望日 令")
+    assert f"変更する日 {format_date(FEBRUARY)}" in text(page).replace("する日令", "する日 令")
     send(clerk, page)
     office, page = take_task(ward.office, "to_register")
     send(office, page)
@@ -428,7 +428,7 @@ def test_an_end_that_was_reported_is_called_off_and_no_certificate_is_asked_for(
     assert (on(MAY, contract), list(MissingCertificates(OUTSOURCING).rows(MAY))) == (contract, [])
     assert made.the_record(ending.proposal).status == "reported"
     assert "効力がなくなります" not in clerk.client.get(ending.proposal.get_absolute_url()).text
-    assert "終了・廃止（取りやめ）" in clerk.client.get(reverse("record_history", args=[OUTSOURCING, contract.pk])).text
+    assert "終了・廃止　取りやめ" in clerk.client.get(reverse("record_history", args=[OUTSOURCING, contract.pk])).text
     end(ward, on(TODAY, contract), MAY)
     assert (on(APRIL, contract), on(MAY, contract)) == (contract, None)
     with refused(DomainError, "変わっています"):

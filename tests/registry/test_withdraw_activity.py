@@ -125,7 +125,7 @@ def test_of_a_first_draft_can_be_read_by_its_department_and_the_office_and_by_no
         answer = ward.client(who).get(url)
         assert answer.status_code == code
         if code == 200:
-            assert REASON in answer.content.decode()
+            assert REASON in ward.client(who).get(reverse("activity_history", args=[version.activity_id])).text
             assert answer.context["page"].buttons == []
 
 

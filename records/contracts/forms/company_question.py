@@ -11,6 +11,15 @@ FIELD = "same_company"
 MARKER = "takes_questions"
 
 
+class CompanyField(forms.ChoiceField):
+    """The user has not seen it before, so the page shows a question and not a mistake."""
+
+    def validate(self, value: str) -> None:
+        if self.required and not value:
+            raise forms.ValidationError("名称が変わっています。どちらかを選択してください。", code="question")
+        super().validate(value)
+
+
 def ask_company(form: forms.BaseForm, saved: OutsourcingVersion, help_text: str) -> None:
     """Add the question after the name, once the form was sent with a name that is not known to mean `saved`'s."""
     renamed = OutsourcingVersion(partner_name=str(form.data.get("partner_name", "")).strip())
@@ -19,13 +28,12 @@ def ask_company(form: forms.BaseForm, saved: OutsourcingVersion, help_text: str)
     if is_known_name(saved, renamed.partner_name):
         return
     names = list(form.fields)
-    form.fields[FIELD] = forms.ChoiceField(
+    form.fields[FIELD] = CompanyField(
         label=f"「{renamed.partner_name}」は、「{saved.partner_name}」と同じ事業者ですか",
         choices=[(code, choice.label) for code, choice in questions()["company"].choices.items()],
         required=MARKER in form.data,
         widget=forms.RadioSelect({"class": "boxes-v"}),
         help_text=help_text,
-        error_messages={"required": "委託先の名称が変わっています。同じ事業者かどうかを選択してください。"},
     )
     form.order_fields([*names[: names.index("partner_name") + 1], FIELD])
 

@@ -17,6 +17,8 @@ from files.gate.workbook_styles import CellStyle, Paint, Styles
 
 _LOWEST_ROW = 5  # points
 _NARROWEST_COLUMN = 0.75  # digits
+_LOWEST_LINE = 7  # points
+_ONE_LETTER = 2  # digits
 _KANJI = re.compile("[々〆ヵヶ\u3400-\u9fff\uf900-\ufaff\U00020000-\U0003ffff]")
 _BESIDE_KANJI = re.compile(r"[\dⅠ-Ⅻぁ-ん()（）「」・、。]+")
 _BLACK_CELL = "黒く塗ったセルに値が残っています"
@@ -64,6 +66,7 @@ class SheetCells:
         self._values: dict[Position, str] = {}
         self._black: set[Position] = set()
         self._running_on: dict[Position, Position] = {}  # a text, and the black cell that it may reach
+        self._cramped: set[Position] = set()
         self._merges: list[str] = []
         self._black_ranges: list[str] = []
         self._widths = [9.0] * (LAST_COLUMN + 1)
@@ -92,9 +95,11 @@ class SheetCells:
     def finish(self) -> None:
         """Judge the ranges, which the file lists after the cells."""
         filled = sorted(self._values)
+        self._cramped.update(filter(self._is_squeezed, filled))
         for reference in self._merges:
             first, last = _corners(reference)
             self._running_on.pop(first, None)
+            self._cramped.discard(first)
             for position in _within(filled, first, last):
                 if self._values[position] == self._values.get(first):
                     continue
@@ -107,6 +112,14 @@ class SheetCells:
                 self._add("条件付き書式で黒く塗るセルに値があります", position, is_covered=True)
         for position in self._running_on.values():
             self._add_unjudged("黒く塗ったセルにはみ出す文字", position)
+        for position in sorted(self._cramped):
+            self._add_unjudged("高さまたは幅が極端に足りないセル", position)
+
+    def _is_squeezed(self, position: Position) -> bool:
+        """A column that is dragged nearly shut is not stored as hidden."""
+        row, column = position
+        is_narrow = _NARROWEST_COLUMN <= self._widths[column] < _ONE_LETTER
+        return is_narrow and len(self._values[position]) > 1 and (row, column + 1) in self._values
 
     def _note_row(self, row: Element) -> None:
         self._row = int(row.get("r", self._row + 1))
@@ -125,6 +138,9 @@ class SheetCells:
             if value.text.strip():
                 self._note_value(position, value, is_hidden)
                 self._judge(position, value, _kind_of(cell), style)
+                lines = len(value.text.rstrip().splitlines()) if style.confines_text else 1
+                if not is_hidden and float(row.get("ht", "inf")) < lines * _LOWEST_LINE:
+                    self._cramped.add(position)
                 unconfined = None if style.confines_text or position in self._black else position
             elif unconfined and position in self._black and self._reaches(unconfined, position):
                 self._running_on.setdefault(unconfined, position)

@@ -11,7 +11,7 @@ from openpyxl.cell.rich_text import CellRichText, TextBlock
 from openpyxl.cell.text import InlineFont
 from openpyxl.comments import Comment
 from openpyxl.formatting.rule import FormulaRule
-from openpyxl.styles import Color, Font, GradientFill, PatternFill
+from openpyxl.styles import Alignment, Color, Font, GradientFill, PatternFill
 from openpyxl.workbook.defined_name import DefinedName
 from openpyxl.worksheet.datavalidation import DataValidation
 from openpyxl.worksheet.table import Table
@@ -73,6 +73,20 @@ def very_hidden(sheet):
 )
 def test_it_is_named_by_its_place(change, what):
     assert found(workbook(change)) == [f"シート「評価書」：{what}"]
+
+
+def test_a_cell_that_is_dragged_nearly_shut_cannot_be_judged():
+    def change(sheet):
+        sheet.append(["担当\n\n見本 花子"])
+        sheet["A3"].alignment = Alignment(wrap_text=True)
+        sheet.row_dimensions[3].height = 14
+        sheet.row_dimensions[1].height = 6
+        sheet.merge_cells("B1:C1")
+        sheet.column_dimensions["B"].width = 1
+        sheet["C2"] = "済"
+
+    (finding,) = found(workbook(change))
+    assert finding.endswith("足りないセルがあり、判定できません（A1、B2、A3）")
 
 
 def test_what_hides_nothing_is_no_finding():

@@ -5,16 +5,14 @@ from io import BytesIO
 from pathlib import Path
 
 import pikepdf
+from PIL import Image
 
 from files.gate.findings import Concealed, Concealment, picture_pages
 from files.redaction.canvas import drop_font_bitmaps
-from files.redaction.covering import UNEVEN_BAR, UNSEEN_TEXT, Sheet
+from files.redaction.covering import UNEVEN_BAR, Sheet
 from files.redaction.flattening import flatten, refuse_marked, refuse_see_through
 from files.redaction.interpreter import Painting
-from printing.uploads import frames
 from printing.uploads.pages import to_bytes
-
-_ANY_SHEET = [0, 0, 14400, 14400]  # points
 
 
 def make_copy(name: str, content: bytes, shown: bytes, findings: Sequence[Concealed], folder: Path) -> bytes:
@@ -26,11 +24,11 @@ def make_copy(name: str, content: bytes, shown: bytes, findings: Sequence[Concea
         numbers = _pages_to_flatten(findings, len(copy.pages))
         if not numbers:
             return shown
-        _erase_pale_letters(copy, shown, _pages_with(UNSEEN_TEXT, findings))
         source = folder / "concealing.pdf"
         _save_only(copy, numbers, source)
         flattened = flatten(name, source, folder, colour=True, is_limited=True, allows_shades=True)
         with pikepdf.open(flattened.pdf) as pictures:
+            _erase_traces(pictures, shown, picture_pages(findings))
             for number in numbers:
                 _replace(copy, copy.pages[number - 1], pictures, pictures.pages[number - 1])
             return to_bytes(copy)
@@ -46,20 +44,20 @@ def _pages_with(words: str, findings: Sequence[Concealed]) -> list[int]:
     return sorted({finding.page for finding in findings if finding.page and words in finding.what})
 
 
-def _erase_pale_letters(copy: pikepdf.Pdf, shown: bytes, numbers: list[int]) -> None:
-    """A picture would keep a nearly white name, and nobody looks at the copy before it goes out."""
+def _erase_traces(pictures: pikepdf.Pdf, shown: bytes, numbers: list[int]) -> None:
+    """A picture keeps a name that has nearly its ground's colour, and nobody looks at the copy before it goes out."""
     with pikepdf.open(BytesIO(shown)) as drawn:
         drop_font_bitmaps(drawn)
         for number in numbers:
             page = drawn.pages[number - 1]
-            painting = Painting.of(page, drawn, {})
-            boxes = Sheet(number, page, painting).pale_letters()
-            patches = "".join(f"{box.x0:f} {box.y0:f} {box.width:f} {box.height:f} re f\n" for box in boxes)
-            if patches:
-                cover = copy.make_stream(f"1 g {patches}".encode(), Subtype=pikepdf.Name.Form, BBox=_ANY_SHEET)
-                target = copy.pages[number - 1]
-                content = (frames.content_as_form(copy, target), pikepdf.Matrix())
-                frames.replace_content(copy, target, [content, (cover, pikepdf.Matrix(painting.matrix).inverse())])
+            (stream,) = pictures.pages[number - 1].Resources.XObject.as_dict().values()
+            picture = Image.open(BytesIO(stream.read_raw_bytes()))
+            erased = picture.copy()
+            Sheet(number, page, Painting.of(page, drawn, {})).erase_traces(erased)
+            if erased.tobytes() != picture.tobytes():
+                jpeg = BytesIO()
+                erased.save(jpeg, "JPEG")
+                stream.write(jpeg.getvalue(), filter=pikepdf.Name.DCTDecode)
 
 
 def _save_only(pdf: pikepdf.Pdf, numbers: list[int], path: Path) -> None:

@@ -10,8 +10,9 @@ from typing import Any
 from urllib.parse import unquote
 
 import pikepdf
+from PIL import Image, ImageChops
 
-from files.redaction import rasters, scans
+from files.redaction import rasters, scans, traces
 from files.redaction.canvas import MARGIN, Canvas
 from files.redaction.findings import Box, Finding, Hidden
 from files.redaction.interpreter import Painting
@@ -21,9 +22,8 @@ from files.redaction.shadows import is_decoration
 from files.redaction.telling import folded, has_unread_words, is_read
 from files.redaction.visibility import Visibility
 
-UNSEEN_TEXT = "見えない文字があります"
 UNEVEN_BAR = "画像の中の墨塗りに濃淡あり。文字が透けていれば塗り直しが必要"
-_PALE = 225  # of 255
+_RINGING = 3.0  # points: so far JPEG spreads a stroke
 _HALF = 0.5  # a letter is under something when that much of it is
 _ANCHOR = 1.5  # points
 _WHOLE = 0.8  # of the sheet: a scan
@@ -65,13 +65,25 @@ class Sheet:
         """What everybody reads on it."""
         return "".join(one.text for one in self._there if one not in self._hidden)
 
-    def pale_letters(self) -> Iterator[Box]:
-        """The places of hidden letters that leave a trace on pale paper, which more contrast would make legible."""
+    def erase_traces(self, picture: Image.Image) -> None:
+        """Take what is left of its hidden content out of its colour `picture`."""
+        traces.erase(picture, self._seen, [*self._letter_traces(), *self._other_traces()])
+
+    def _letter_traces(self) -> Iterator[traces.Trace]:
+        painted = self._hidden - self._unpainted
         for letter in self._there:
-            if letter in self._hidden and letter not in self._unpainted:
-                part = self._visibility.page.crop(self._canvas.place(letter.box))
-                if rasters.spread(part) and rasters.below(part, _PALE).getbbox() is None:
-                    yield letter.box
+            if letter in painted and (letter in self._visibility.faint_letters or not self._cover(letter)):
+                # The wider place may have another ground than the letter, where a bar fits it closely.
+                for box in (letter.box, letter.box.grown(_RINGING)):
+                    yield box, Image.new("L", (1, 1), 255)
+
+    def _other_traces(self) -> Iterator[traces.Trace]:
+        for mask in self._visibility.traces:
+            found = Image.new("L", mask.size)
+            for box in (*self._visibility.drawings, *self._visibility.images):
+                found.paste(255, self._canvas.place(box))
+            for place, patch in rasters.patches(rasters.widened(ImageChops.darker(mask, found), 3)):
+                yield self._canvas.box_at(place), patch
 
     def _at(self, box: Box | None, kind: Hidden, what: str) -> Finding:
         return Finding(kind, what, self.number, box, self._seen.y1)
@@ -139,7 +151,7 @@ class Sheet:
             count = f"{len(letters)}文字"
             if isinstance(cover, int):
                 kind = Hidden.UNSEEN
-                what = f"{UNSEEN_TEXT}（文字認識の結果、地と同じ色、透明など、{count}）"
+                what = f"見えない文字があります（文字認識の結果、地と同じ色、透明など、{count}）"
             elif cover.is_annotation:
                 kind, what = Hidden.UNDER_ANNOTATION, f"入力欄やリンクの下に文字が残っています（{count}）"
             elif cover.image is not None:

@@ -14,7 +14,7 @@ from files.redaction.canvas import MARGIN, Canvas, Variant, drop_font_bitmaps
 from files.redaction.interpreter import Painting
 from files.redaction.layers import crowded
 from files.redaction.marks import Kind, Mark, Piece, transformed
-from files.redaction.rasters import at_least, below, count, edges, narrowed, widened
+from files.redaction.rasters import at_least, below, count, differing, edges, narrowed, widened
 from files.redaction.scans import may_hold_writing
 from files.redaction.shadows import is_blurred, is_decoration
 from printing.uploads.margins import grey_pictures
@@ -69,6 +69,7 @@ def see_through_pages(
             if (
                 ImageChops.darker(boxes, _faint_letters(words, ground, reads_dark=is_lenient)).getbbox()
                 or (opaque and _is_whited_out(words, ground, *opaque))
+                or (opaque and _is_painted_out(words, ground, *opaque))
                 or (translucent.getbbox() and _may_cover_something(source, number, translucent, boxes))
             ):
                 yield number
@@ -94,6 +95,14 @@ def _is_whited_out(words: Image.Image, ground: Image.Image, opaque_words: Image.
     # Without a margin, the blur would repeat the edge of a tinted sheet until it is as dense as writing.
     detail = ImageOps.expand(detail, 1).filter(ImageFilter.BoxBlur(4))
     return bool(ImageChops.darker(faint, hidden).getbbox() or at_least(detail, 255 * _DETAIL).getbbox())
+
+
+def _is_painted_out(words: Image.Image, ground: Image.Image, opaque_words: Image.Image, opaque: Image.Image) -> bool:
+    """Whether letters show faintly through a nearly opaque box of any colour."""
+    box = ImageChops.subtract(differing(ground, opaque, 1), differing(ground, opaque, _READABLE))
+    hiding = narrowed(ImageChops.subtract(box, differing(opaque_words, opaque, 1)), 1)
+    faint = at_least(_faint_letters(words, ground, reads_dark=True), 1)
+    return count(ImageChops.darker(faint, hiding)) >= _FEW
 
 
 def _may_have_box(page: pikepdf.Page) -> bool:
@@ -165,19 +174,26 @@ def _is_dark_outline(canvas: Canvas, piece: Piece, boxes: Image.Image) -> bool:
 
 
 def _blank_images(pdf: pikepdf.Pdf) -> None:
-    """A photograph's dark parts are no box, nor is a shadow. Another image that is translucent all over may be one."""
+    """A photograph's dark parts are no box, nor is a shadow. Another image that is mostly translucent may be one."""
     images = [item for item in pdf.objects if isinstance(item, pikepdf.Stream) and item.get("/Subtype") == "/Image"]
     masks = objects.masks_of(pdf)
     for image in images:
         if image.objgen in masks:
             continue
         mask = _mask(image)
-        if mask is None or at_least(mask, 255).getbbox():
+        if mask is None or _is_opaque(mask):
             for key in {"/ImageMask", "/SMask", "/Mask"} & set(image.keys()):
                 del image[key]
             _write_pixels(image, Image.new("L", (1, 1), _PICTURE))
         elif is_blurred(mask):
             _write_pixels(image.SMask, ImageChops.darker(mask, at_least(mask, _SHADOW)))
+
+
+def _is_opaque(mask: Image.Image) -> bool:
+    """The picture of a marker pen's strokes is opaque only where they cross."""
+    opaque = at_least(mask, 255)
+    veil = narrowed(ImageChops.subtract(at_least(mask, _SHADOW), opaque), 2)
+    return count(opaque) > (0 if is_blurred(mask) else count(veil))
 
 
 def _mask(image: pikepdf.Stream) -> Image.Image | None:

@@ -54,6 +54,8 @@ class Visibility:
         self.images: list[Box] = []
         self.unclear: list[Box] = []
         self.overlaps: dict[Kind, list[Overlap]] = {}
+        self.traces: list[Image.Image] = []  # where hidden drawings and images still change the page a little
+        self.faint_letters: set[Piece] = set()
         self._writing: list[tuple[Image.Image, Sequence[Mark]]] = []
         if canvas.dots < _COARSEST:
             self.unclear.append(canvas.sheet)
@@ -120,6 +122,9 @@ class Visibility:
         letters = [piece for mark in layer for piece in mark.pieces]
         lost = {one for one in letters if self._is_lost(one, strokes, unchanged, hidden)}
         self.letters |= self._lost_without_contours(layer, lost, strokes)
+        if lost:
+            changed = differing(self.page, without, 1)
+            self.faint_letters |= {letter for letter in lost if changed.crop(self._canvas.place(letter.box)).getbbox()}
         if hidden and not lost:  # glyphs that stand elsewhere than their font says, or that it calls blanks
             for letter in letters:
                 hidden.paste(0, self._canvas.place(letter.box.grown(letter.size / 3)))
@@ -152,6 +157,7 @@ class Visibility:
             self._writing.append((widened(below(alone, 128), 1), ()))
         contours = edges(alone)
         seen = widened(differing(self.page.point(_LIGHTNESS), without.point(_LIGHTNESS), _PALEST), 2)
+        self._note_trace(ImageChops.subtract(contours, seen), without)
         if is_outline:
             # A chart's slice is seen in a tint in which a letter's strokes are not.
             seen = ImageChops.lighter(seen, widened(solid(differing(self.page, without, _TINT)), 3))
@@ -179,6 +185,10 @@ class Visibility:
         self._writing.append((ink, ()))
         if hidden := _apart(ink, ImageChops.subtract(ink, differing(self.page, without))):
             self.images += self._clusters(ImageChops.subtract(hidden, widened(solid(ink), 1)))
+            self._note_trace(hidden, without)
+
+    def _note_trace(self, hidden: Image.Image, without: Image.Image) -> None:
+        self.traces.append(ImageChops.darker(hidden, differing(self.page, without, 1)))
 
     def _clusters(self, hidden: Image.Image) -> Iterator[Box]:
         """Places with as many hidden dots as a letter has."""
@@ -203,6 +213,7 @@ class Visibility:
         masked = {one: one.unmasked for one in layer if one.unmasked}
         if not masked and narrowed(hidden, 1).getbbox() is None:
             return
+        self.traces.append(ImageChops.darker(hidden, rasters.at_least(effect, 1)))
         hidden = ImageChops.subtract(hidden, self._thin_writing)
         beyond = hidden.copy()
         beyond.paste(0, self._canvas.place(self._canvas.sheet))

@@ -138,6 +138,11 @@ def test_a_translucent_box_is_found_over_whatever_can_be_read():
     veil = f"q /Veil gs {BOX} Q"
     cases = {
         "text": f"{NAME} {veil}",
+        "blue": f"{NAME} /Veil gs 0.27 0.45 0.77 rg {PLACE} f",
+        "a marker's crossing strokes": (
+            f"{NAME} {SHADOW}",
+            shadow_of(f"0.1 g {CARD} 0 g 200 680 9 9 re f", blur=0, opacity=1),
+        ),
         "turned": (f"{SCAN} {veil}", hiding.entries(Rotate=90, CropBox=[50, 690, 260, 750])),
         "outlines": f"{outlined()} {veil}",
         "outlines on it": f"{veil} {outlined()}",
@@ -195,10 +200,21 @@ def test_there_is_no_copy_where_a_picture_would_show_faint_writing_in_a_bar(cont
     assert "透けています（2ページ）" in result.copy_refusal
 
 
-def test_the_copy_has_no_trace_of_a_nearly_white_name():
+FAINT = {
+    "nearly white on a rule": f"66 697 125 1 re f 0.95 g {NAME}",
+    "blue on blue": f"0.27 0.45 0.77 rg {PLACE} f 0.2 0.4 0.8 rg {NAME}",
+    "outlines on nearly black": f"0.05 g {PLACE} f 0 g {outlined()}",
+    "nearly white outlines": f"0.97 g {outlined()}",
+    "a scan under translucent grey": f"{SCAN} /Veil gs 0.5 g {PLACE} f",
+}
+
+
+@pytest.mark.parametrize("case", FAINT)
+def test_the_copy_has_no_trace_of_a_faint_name(case):
     turned = hiding.entries(Rotate=90)
-    copy = examined(page_with(f"0.95 g {SECRET}", turned)).copy
-    assert pictures(copy) == pictures(examined(page_with(f"1 g {SECRET}", turned)).copy)
+    (picture,) = pictures(examined(hiding.document([(FAINT[case], turned)])).copy)
+    darkest, lightest = picture.crop((42, 31, 51, 140)).getextrema()
+    assert lightest - darkest <= 2
 
 
 @pytest.mark.parametrize("hidden", ["(Himitsu x) Tj", "[(Himitsu) -900 (x)] TJ", "(Himitsu) '", '5 2 (Himitsu x) "'])

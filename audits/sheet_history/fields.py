@@ -43,6 +43,7 @@ class TracedField:
     cell: str  # empty where no row of the sheet prints it
     read: Callable[[Snapshot], str]
     starts_blank: bool = False  # each version gets its own, so nobody has erased the last one's
+    holds_first_day: Callable[[models.Model], bool] | None = None  # asked of a change's version
 
 
 def column(

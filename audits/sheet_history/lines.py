@@ -4,6 +4,7 @@ from dataclasses import dataclass, field
 from datetime import date, datetime
 
 from audits.sheet_history.approvals import Approval
+from audits.sheet_history.registers.base import PageLink
 from audits.sheet_history.words import Piece, changed_words
 from audits.sheet_history.writes import Person, Write
 from common.wareki import format_date
@@ -82,6 +83,12 @@ class ChangeLine:
     is_of_fields: bool = True
     acceptance: Credit | None = None  # only where nobody approved
     later: LaterVersion | None = None
+    reason_label: str = "理由"
+    proposal: PageLink | None = None  # only if it is not that of the version shown
+
+    @property
+    def labels(self) -> str:
+        return "、".join(change.label for change in self.changes if change.label)
 
 
 @dataclass(frozen=True)

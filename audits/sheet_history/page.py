@@ -22,7 +22,7 @@ from audits.sheet_history.lines import (
 )
 from audits.sheet_history.orders import read_orders
 from audits.sheet_history.reasons import Reasons
-from audits.sheet_history.registers.base import Entry, Version
+from audits.sheet_history.registers.base import Entry, PageLink, Version
 from audits.sheet_history.replay import Replay, version_key
 from audits.sheet_history.steps import Edit, Step, short_label
 from audits.sheet_history.writes import Write, read_names, read_writes
@@ -33,7 +33,8 @@ from registry.coming import timeline_of
 from web.sheet_margins import Cell
 
 _DERIVED = "関連する記録から自動表示"
-_STAMPED_CELLS = ("registered_on", "changed_on")  # every filing sets its day
+_STAMPED_CELLS = ("registered_on", "changed_on", "starts_on")  # every filing sets its day
+_BLANK = "記入なし"
 _HIDDEN = "閲覧できない版での記入"
 
 
@@ -84,14 +85,14 @@ class SheetHistory(Generic[Version]):
 
     @property
     def changed_unprinted(self) -> int:
-        return sum(line.is_changed for line in self.unprinted)
+        return sum(bool(self.cell_panel(line).lines) for line in self.unprinted)
 
     def line_of(self, key: str) -> MarginLine | None:
         return next((line for line in [*self.margin, *self.unprinted] if line.key == key), None)
 
     def latest_line(self) -> MarginLine | None:
-        """Return the cell that a person changed last; of one step's, the first on the sheet."""
-        return max(self.margin or self.unprinted, key=self._recency, default=None)
+        """Return the cell whose content a person changed last; of one step's, the first on the sheet."""
+        return max([*self.margin, *self.unprinted], key=self._recency, default=None)
 
     def cell_panel(self, line: MarginLine) -> Panel:
         edits = self._visible(self._edits_in(line.key))
@@ -99,9 +100,13 @@ class SheetHistory(Generic[Version]):
         lines = self._change_lines(edits, with_labels=with_labels)
         for later, its_edits in self._later_edits(line.key).items():
             lines += [replace(change, later=later) for change in self._change_lines(its_edits, with_labels=with_labels)]
+            edits += its_edits
         changes = [change for change in reversed(lines) if not change.credit.is_original]
         original = [change for change in reversed(lines) if change.credit.is_original]
-        return Panel(f"「{line.label}」の変更", changes, original, line.remark, self._replies_in(line.key))
+        has_only_days = changes and all(edit.is_first_day or edit.is_original for edit in edits)
+        title = f"版の初日（「{line.label}」欄）" if has_only_days else f"「{line.label}」の変更"
+        remark = "" if changes and line.remark == _BLANK else line.remark
+        return Panel(title, changes, original, remark, self._replies_in(line.key))
 
     def changed_panels(self) -> list[Panel]:
         """Return the panel of every cell with a change or a reply, in the order of the sheet."""
@@ -179,17 +184,17 @@ class SheetHistory(Generic[Version]):
     def _has_history(self, key: str) -> bool:
         return bool(self._edits_in(key) or any(self._later_edits(key).values()) or self._replies_in(key))
 
-    def _recency(self, line: MarginLine) -> tuple[bool, bool, int]:
+    def _recency(self, line: MarginLine) -> tuple[int, ...]:
         edits = self._visible(self._edits_in(line.key))
         for later, its_edits in self._later_edits(line.key).items():
             if later.is_planned:
                 edits += its_edits
-        ranks = [
-            (line.key not in _STAMPED_CELLS, self._credit(edit.step).person.pk is not None, edit.position)
-            for edit in edits
-            if not edit.is_original
-        ]
-        return max(ranks, default=(False, False, 0))
+        return max((self._rank(line, edit) for edit in edits if not edit.is_original), default=())
+
+    def _rank(self, line: MarginLine, edit: Edit) -> tuple[int, ...]:
+        is_content = line.key not in _STAMPED_CELLS and not edit.is_first_day
+        is_by_person = self._credit(edit.step).person.pk is not None
+        return is_content, line.cell is not None, is_by_person, edit.position
 
     def _edits_of(self, step: Step) -> list[Edit]:
         return sorted(self._visible(step.edits), key=lambda edit: self._fields.index(edit.field))
@@ -211,7 +216,7 @@ class SheetHistory(Generic[Version]):
             return replace(line, remark=_DERIVED)
         edits = self._edits_in(key)
         if not edits:
-            return replace(line, remark="記入なし" if self._state else "記録なし")
+            return replace(line, remark=_BLANK if self._state else "記録なし")
         if not self._is_visible(edits[-1]):
             return replace(line, remark=_HIDDEN)
         return replace(line, credit=self._credit_of(edits[-1]))
@@ -235,13 +240,26 @@ class SheetHistory(Generic[Version]):
         for edit in edits:
             reason = self._reasons.of(edit)
             new = ChangeLine(self._credit_of(edit), reason, edit.approval, self._author(edit.step))
+            new = replace(new, reason_label=self._reasons.label_of(edit), proposal=self._other_proposal(edit))
             if (accepted := edit.acceptance) and not edit.approval:
                 new = replace(new, acceptance=Credit(short_label(accepted), accepted.when, accepted.person))
             line = lines.setdefault((edit.step, edit.is_original, reason, edit.approval, new.acceptance), new)
-            change = FieldChange(edit.field.label if with_labels else "", edit.before, edit.after)
+            label = self._label(edit) if with_labels or edit.is_first_day else ""
+            change = FieldChange(label, "" if edit.follows_base else edit.before, edit.after)
             if change not in line.changes:  # a correction writes the same into several versions
                 line.changes.append(change)
         return list(lines.values())
+
+    def _label(self, edit: Edit) -> str:
+        if not edit.is_first_day:
+            return edit.field.label
+        first_day = f"{self._chapter(edit.version).short_name}の初日"
+        return f"変更する日（{first_day}）" if edit.step.phase else first_day
+
+    def _other_proposal(self, edit: Edit) -> PageLink | None:
+        if edit.step.phase is None or edit.is_original or edit.version == self.shown.pk:
+            return None
+        return next(self.entry.proposal(version) for version in self.entry.versions if version.pk == edit.version)
 
     def _author(self, step: Step) -> Write | None:
         if step.first in self._orders:
@@ -262,7 +280,7 @@ class SheetHistory(Generic[Version]):
         if self._origin in edits and not self._is_continued(step):
             return ["すべての欄"]
         if edits:
-            return list(dict.fromkeys(edit.field.label for edit in edits))
+            return list(dict.fromkeys(self._label(edit) for edit in edits))
         if any(write.status != write.former_status for write in step.writes):
             return []
         return list(dict.fromkeys(change.label for change in self._details(step)))

@@ -21,11 +21,13 @@ class Reasons:
         step = edit.step
         if step.phase is None:
             return step.reason
-        if step.returned and (asked := self._asked_for(edit, step.returned)):
-            return asked
-        if step.returned and self._replay.versions[edit.version].base is None:
-            return step.reason
+        if step.returned:  # neither the return's reason nor the filing's was given for this edit
+            return self._asked_for(edit, step.returned)
         return self._replay.versions[edit.version].reason or self._of_filings[edit.version]
+
+    def label_of(self, edit: Edit) -> str:
+        """A draft has one reason for all its cells, which need not explain each of them."""
+        return "版全体の理由" if edit.step.phase and not edit.step.returned and self.of(edit) else "理由"
 
     def replies_on(self, key: str, fields: Sequence[TracedField]) -> Iterator[tuple[Comment, Write]]:
         """Yield each 修正せずに回答 on a cell, after its comment."""
@@ -37,8 +39,6 @@ class Reasons:
         comments = [comment for comment in self._comments if self._return_of(comment) is returned]
         quotes = [_quoted(comment) for comment in comments if self._is_about(comment, edit.field)]
         quotes += [f"同じ案件の別の記録票への、{_quoted(comment)}" for comment in self._answered_elsewhere(edit)]
-        if not comments and not quotes:
-            return f"差戻しの理由「{returned.reason}」"
         return "\n".join(quotes)
 
     def _answered_elsewhere(self, edit: Edit) -> Iterator[Comment]:

@@ -46,6 +46,14 @@ class VersionState:
     def is_draft(self) -> bool:
         return self.last.status == _DRAFT
 
+    def note_first_day(self, edit: Edit) -> None:
+        """A change keeps its own first day in the field where the version before has the start of the period."""
+        holds_first_day = edit.field.holds_first_day
+        if self.base and holds_first_day and holds_first_day(self.last.row):
+            edit.is_first_day = True
+            is_unfiled = self.is_draft or self.created in edit.step.writes
+            edit.follows_base = is_unfiled and edit.before == self.base.texts.get(edit.field.name)
+
     def note_decision(self, write: Write) -> None:
         """Whoever approved or accepted it read only the last text of each field."""
         standing = [edits[-1] for edits in self.edits.values() if edits and edits[-1].version == self.pk]
@@ -208,6 +216,7 @@ class Replay:
         if before != text:
             edit = Edit(step, version.pk, traced, before, text, step.writes[-1].when, self._position, is_original)
             edit.saves = [*earlier.saves, step.writes[-1]] if earlier else [step.writes[-1]]
+            version.note_first_day(edit)
             step.edits.append(edit)
             edits.append(edit)
         version.edits[traced.name] = edits

@@ -79,6 +79,8 @@ class Edit:
     approval: Approval | None = None
     acceptance: Write | None = None  # the office's 登録 or 受理
     saves: list[Write] = field(default_factory=list)
+    is_first_day: bool = False  # it says from when a change holds
+    follows_base: bool = False  # `before` is the first day of the version before, which still stands
 
 
 def short_label(write: Write) -> str:

@@ -31,7 +31,7 @@ def verdict_on(writes: Sequence[Write], today: date) -> Verdict:
     if check.fault_count:
         return Verdict(words, "err", "alert")
     if not _covers(check, writes):
-        return Verdict("最後の変更は未検証")
+        return Verdict("最新の変更は次回の検証で確認")
     return Verdict(words, "ok", "shield")
 
 

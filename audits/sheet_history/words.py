@@ -12,12 +12,20 @@ from printing.marks import split_words
 _CONTEXT = 12  # characters
 _KANJI = re.compile("[一-鿿]+")
 _SHORTEST_WORD = 2
+_LONGEST_GAP = 3  # characters; an item of a list has more, with its commas
 
 
 @dataclass(frozen=True)
 class Piece:
     tag: Literal["span", "del", "ins"]
     text: str
+
+
+@dataclass
+class _Run:
+    tag: str
+    removed: str
+    added: str
 
 
 def changed_words(before: str, after: str) -> list[Piece]:
@@ -29,13 +37,29 @@ def changed_words(before: str, after: str) -> list[Piece]:
 
 
 def _compare(old: list[str], new: list[str]) -> Iterator[Piece]:
-    for tag, old_from, old_to, new_from, new_to in SequenceMatcher(None, old, new).get_opcodes():
-        removed = "".join(old[old_from:old_to])
-        added = "".join(new[new_from:new_to])
-        if tag == "equal":
-            yield Piece("span", added)
+    for run in _runs(old, new):
+        if run.tag == "equal":
+            yield Piece("span", run.added)
         else:
-            yield from _replacement(removed, added)
+            yield from _replacement(run.removed, run.added)
+
+
+def _runs(old: list[str], new: list[str]) -> list[_Run]:
+    runs: list[_Run] = []
+    for tag, old_from, old_to, new_from, new_to in SequenceMatcher(None, old, new).get_opcodes():
+        runs.append(_Run(tag, "".join(old[old_from:old_to]), "".join(new[new_from:new_to])))
+        last = runs[-3:]
+        if _is_one_rewrite(last):
+            runs[-3:] = [_Run("replace", "".join(run.removed for run in last), "".join(run.added for run in last))]
+    return runs
+
+
+def _is_one_rewrite(runs: list[_Run]) -> bool:
+    """A particle that both texts happen to have would cut a rewritten phrase into scraps."""
+    match runs:
+        case [first, _Run(tag="equal", added=gap), second]:
+            return len(gap) <= _LONGEST_GAP and "replace" in (first.tag, second.tag)
+    return False
 
 
 def _replacement(removed: str, added: str) -> Iterator[Piece]:

@@ -1,19 +1,21 @@
 """The four 記録票."""
 
 from collections.abc import Iterator, Sequence
+from dataclasses import replace
 from datetime import date
 from functools import partial
 
-from django.db.models import QuerySet
+from django.db.models import Model, QuerySet
 from django.urls import reverse
 
 from audits.sheet_history.approvals import RENEWALS, Request, renewal_requests
 from audits.sheet_history.fields import Snapshot, TracedField, column
 from audits.sheet_history.registers.base import Comment, Entry, PageLink
 from audits.sheet_history.writes import Write, read_writes
-from records.filings.topics import column_of
+from records.filings.topics import column_of, day_field
 from records.interview import script, stored
 from records.models import CommentState, PeriodEnd, RecordVersion, RenewalBatch, RenewalLine, ReviewComment
+from records.register.services.revisions import START_FIELDS
 from records.sheets.kinds import LINKAGE, OUTSOURCING, RecordKind
 from web.sheet_margins import SheetCells, read_sheet
 
@@ -49,7 +51,9 @@ class RecordEntry(Entry[RecordVersion]):
         for field in kind.fields:
             if field.question or field.cell:
                 starts_blank = field.name in (*kind.not_copied, *_OF_EACH_VERSION)
-                yield column(kind.model, field.name, field.cell, kind.label_of(field.name), starts_blank=starts_blank)
+                label = kind.label_of(field.name)
+                traced = column(kind.model, field.name, field.cell, label, starts_blank=starts_blank)
+                yield replace(traced, holds_first_day=partial(_holds_first_day, field.name))
 
     def _answers(self) -> Iterator[TracedField]:
         for page in script.pages()[self.kind.code]:
@@ -109,6 +113,13 @@ class RecordEntry(Entry[RecordVersion]):
 
     def may_read_filing(self, version: RecordVersion) -> bool:
         return bool(getattr(version, "may_open_proposal", False))
+
+
+def _holds_first_day(name: str, change: Model) -> bool:
+    if name not in START_FIELDS or not isinstance(change, RecordVersion):
+        return False
+    day = getattr(change, name).start
+    return bool(day and day == getattr(change, day_field(change)).start)
 
 
 def _answer_text(question: script.Question, snapshot: Snapshot) -> str:

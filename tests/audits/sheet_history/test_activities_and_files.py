@@ -187,6 +187,20 @@ def test_a_correction_after_a_return_quotes_the_comment_to_those_who_could_read_
         assert ("審査者のコメント「対象も記載」" in page.panel[0]) == (reader != ward.stranger)
 
 
+def test_a_planned_change_is_counted_and_lends_its_reason_to_no_correction(ward):
+    first = registered_activity(ward.department)
+    june = date(2025, 6, 1)
+    draft = activities.revise_activity(first, reason="法改正のため", actor=ward.clerk, starts_on=june)
+    draft = activities.edit_activity(draft, values={"purpose": "改めた目的"}, lock=draft.lock, actor=ward.clerk)
+    line = SimpleNamespace(version=draft, key="purpose", label="業務の目的", text=draft.purpose)
+    draft = return_filing(approved(ward, draft), reason="", comments=[(line, "対象も記載")], actor=ward.office)
+    activities.edit_activity(draft, values={"media": "別の記載"}, lock=draft.lock, actor=ward.clerk)
+    activities.register_activity(approved(ward, draft), on=june, actor=ward.office)
+    page = history_of(first, ward.auditor)
+    assert "理由 記録なし" in page.cell("media").panel[0]
+    assert "作成後の変更 1件" in page.text
+
+
 def test_a_change_without_a_head_names_who_registered_it_and_keeps_its_replies(ward):
     draft = activities.revise_activity(registered_activity(ward.department), reason="法改正のため", actor=ward.clerk)
     draft = activities.edit_activity(draft, values={"media": "別の記載"}, lock=draft.lock, actor=ward.clerk)

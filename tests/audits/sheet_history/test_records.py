@@ -19,6 +19,8 @@ from organization.paper_approvals import PaperApproval
 from records.contracts.services import renewals
 from records.contracts.services.contracts import record_contract
 from records.filings.services import reply_to_comment
+from records.filings.topics import day_field
+from records.interview.cells import cell_of
 from records.proposals.services import drafting, settling, steps
 from records.register.services import amending
 from records.register.services.reversals import undo_contract
@@ -179,6 +181,33 @@ def test_each_correction_after_a_return_has_the_comment_of_that_return(ward):
     assert page.added[0] == "郵送の"
     assert "理由 記録なし" in page.cell("responsible").panel[0]
     assert "も記載" not in history_of(record, ward.stranger).text
+
+
+def test_a_correction_without_a_comment_borrows_no_reason(ward):
+    record = drafted(ward)
+    steps.return_proposal(submit(ward, record), reason="全体の見直し", actor=ward.office)
+    first = accept(ward, edit(record, ward.clerk, partner_address="別の住所"))
+    corrected, *original = history_of(first, ward.auditor).panel
+    assert "理由 記録なし" in corrected
+    assert {line.split()[0] for line in original} == {"作成時の「相手方の住所」", "作成時の「相手方の名称」"}
+    assert "理由" not in "".join(original)
+
+
+@pytest.mark.parametrize("code", KINDS)
+def test_the_day_of_a_change_is_not_a_rewritten_start(ward, travel, code):
+    travel(date(2023, 9, 1))
+    first = accept(ward, drafted(ward, KINDS[code]))
+    second = change(ward, first, responsible="別の課長")
+    name = day_field(second)
+    accept(ward, edit(second, ward.colleague, **{name: "R5.10.15"}))
+    page = history_of(first, ward.auditor)
+    assert "別の" in page.panel[0]
+    assert "案件 変更の案件 版全体の理由 法改正のため" in page.panel[0]
+    assert page.root.xpath("//ol[@class='edits']//a/@href") == [reverse("view_proposal", args=[second.proposal_id])]
+    day = page.cell(cell_of(second, name) or name)
+    assert "変更する日（第2版の初日）" in day.panel[0]
+    assert (day.removed, day.added) == ([], ["令和5年10月15日"])
+    assert "最後の内容だけを表示します" in page.link("印刷プレビュー").text
 
 
 def test_a_reply_and_a_comment_that_the_same_save_settled_on_another_sheet(ward):
@@ -342,7 +371,7 @@ def test_the_chip_is_green_only_while_a_verification_covers_the_last_change(ward
     assert chip() == (True, "異常なし")
     record._history_date = timezone.now() - timedelta(days=1)
     record.store_as(ward.office, action="correct_record", reason="誤記のため", responsible="別の課長")
-    assert chip() == (False, "最後の変更は未検証")
+    assert chip() == (False, "最新の変更は次回の検証で確認")
 
 
 def test_a_line_of_the_global_list_opens_its_step_on_the_sheet(ward):

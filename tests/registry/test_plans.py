@@ -428,7 +428,7 @@ def test_an_end_that_was_reported_is_called_off_and_no_certificate_is_asked_for(
     assert (on(MAY, contract), list(MissingCertificates(OUTSOURCING).rows(MAY))) == (contract, [])
     assert made.the_record(ending.proposal).status == "reported"
     assert "効力がなくなります" not in clerk.client.get(ending.proposal.get_absolute_url()).text
-    assert "終了・廃止　取りやめ" in clerk.client.get(reverse("record_history", args=[OUTSOURCING, contract.pk])).text
+    assert "終了・廃止（取りやめ）" in clerk.client.get(reverse("record_history", args=[OUTSOURCING, contract.pk])).text
     end(ward, on(TODAY, contract), MAY)
     assert (on(APRIL, contract), on(MAY, contract)) == (contract, None)
     with refused(DomainError, "変わっています"):

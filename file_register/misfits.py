@@ -91,7 +91,10 @@ class FilesOfAbolished(FileRule, Leftovers):
             misfit.waits_for = OFFICE
         if version.valid_to is None:
             abolish = remedy("ファイルを廃止", "abolish_personal_file", version)
-            misfit.remedies = [abolish, remedy("ファイルの変更を起案", "revise_personal_file", version)]
+            misfit.remedies = [
+                abolish,
+                remedy("ファイルの変更を起案", "revise_personal_file", version, query="?cell=business"),
+            ]
 
     def title_of(self, row: Any) -> str:
         return super().title_of(row) + ("（公表中）" if getattr(row, "is_published", False) else "")

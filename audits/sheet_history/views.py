@@ -86,5 +86,10 @@ def _selection(request: SignedInRequest, history: SheetHistory[Version]) -> dict
     if step := history.step_of(request.GET.get("step", "")):
         return {"panel": history.step_panel(step), "chosen": history.keys_of(step), "chosen_step": step.first.key}
     if line := history.line_of(request.GET.get("cell", "")) or history.latest_line():
-        return {"panel": history.cell_panel(line), "chosen": {line.key}, "opens_unprinted": line.cell is None}
+        return {
+            "panel": history.cell_panel(line),
+            "chosen": {line.key},
+            "opens_unprinted": line.cell is None,
+            "back_to": line.key if line.cell and "cell" in request.GET else "",
+        }
     return {}

@@ -16,7 +16,7 @@ from records.interview import script, stored
 from records.interview.causes import cause_of_question
 from records.interview.script import Question
 from records.interview.shared_answers import shared_line
-from records.interview.steps import followers
+from records.interview.steps import followers, linkages_beside
 from records.models import OutsourcingVersion, RecordVersion
 from records.review.checks.items import split_items
 from records.review.services.completeness import missing_fields
@@ -34,6 +34,7 @@ from registry.kind_proposals import with_kinds_for
 from registry.models import ActivityVersion
 from web.interview import CHIPS, Block
 
+_NOTHING_KEPT = "nothing_kept"
 _NUMBERED = re.compile(r"[(（]?(\d+)[)）.．]?\s*(.+)")
 
 
@@ -130,6 +131,7 @@ class PageForm:
             )
         for question in self.choices:
             self._offer(question)
+        self._drop_contrary_choice(records)
         form.needed = form.needed - {*targets} | {"volume", *(one.key for one in self.choices)}
         if self.items:
             form.needed -= {"kinds"}  # they are proposed from the items
@@ -223,6 +225,15 @@ class PageForm:
             label=f"{question.label}（その他の内容）", required=False, max_length=100, initial=own
         )
         self.form.optional_notes = self.form.optional_notes | {f"{question.key}_other": "「その他」の場合"}
+
+    def _drop_contrary_choice(self, records: Sequence[RecordVersion]) -> None:
+        """A company that stores the data in its cloud cannot keep nothing. A released POST is still accepted."""
+        if "erasure" not in self.form.fields or self.form["erasure"].initial == _NOTHING_KEPT:
+            return
+        answers = [script.questions()["cloud"].answer(linkage) for linkage in linkages_beside(self.record, records)]
+        if ["yes"] in answers:
+            widget = self.form.fields["erasure"].widget
+            widget.choices = [(code, label) for code, label in widget.choices if code != _NOTHING_KEPT]
 
     def _block(self, question: Question) -> Block:
         form = self.form

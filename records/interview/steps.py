@@ -15,6 +15,7 @@ from records.models import LinkageVersion, Proposal, RecordVersion
 from records.planning.recipient_lists import may_be_repeated
 from records.proposals.progress import hand_on_url
 from records.review.checks import RULES
+from records.review.checks.procedures import chosen_for
 from records.review.checks.reading import Reading
 from records.review.services.completeness import missing_fields
 from records.sheets import sharing
@@ -92,6 +93,15 @@ def follows(record: RecordVersion, earlier: RecordVersion, question: Question) -
     return is_same and question.answer(record) == question.answer(earlier)
 
 
+def _is_implied(question: Question, record: RecordVersion, earlier: Sequence[RecordVersion]) -> bool:
+    """The contract that a cloud's linkage has called for gets its data over the line."""
+    for caller in earlier:
+        implied = [code for code, choice in question.choices.items() if choice.calls_for == kind_of(caller).code]
+        if implied and question.answer(record) == implied and kind_of(record) in chosen_for(caller):
+            return True
+    return False
+
+
 def _is_answered_by(record: RecordVersion, earlier: RecordVersion, question: Question) -> bool:
     """A contract takes its first day from a linkage, and is still asked for its last."""
     if not follows(record, earlier, question):
@@ -156,8 +166,11 @@ class Step:
         return not self.lacks_fields and all(one.answer(self.record) for one in needed)
 
 
-def steps_of(records: Sequence[RecordVersion]) -> list[Step]:
-    """Sheet by sheet, and 追加の確認 last; a page with nothing left to ask is dropped."""
+def steps_of(records: Sequence[RecordVersion], *, asks_implied: bool = False) -> list[Step]:
+    """Sheet by sheet, and 追加の確認 last; a page with nothing left to ask is dropped.
+
+    `asks_implied`: keep the questions that another answer implies, as a released form did.
+    """
     steps = []
     for at, record in enumerate(records):
         for page in pages_of(record):
@@ -167,6 +180,8 @@ def steps_of(records: Sequence[RecordVersion]) -> list[Step]:
                 for question in applying
                 if not any(_is_answered_by(record, other, question) for other in records[:at])
             ]
+            if not asks_implied:
+                own = [question for question in own if not _is_implied(question, record, records[:at])]
             # The company is asked about beside its name. The page is for a name that came by another way.
             if own and not (page.slug == COMPANY and own[0].answer(record)):
                 steps.append(Step(record, page, own, records))

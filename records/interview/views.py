@@ -121,13 +121,15 @@ def answer_questions(
     records = record.proposal.records()
     if record in records:
         record = copy(records[records.index(record)])  # it was read with its related rows
-    page, steps = find_page(pages_of(record), slug), steps_of(records)
+    is_released = data is not None and MARKER not in data
+    page = find_page(pages_of(record), slug)
+    steps = steps_of(records, asks_implied=is_released)
     current = next((one for one in steps if (one.record, one.page) == (record, page)), None)
     questions = [one for one in page.questions if applies(one, record, records)]
     if current and "checking" not in request.GET:
         questions = list(current.questions)
-    if data is not None and MARKER not in data and kind is OUTSOURCING:
-        questions = _as_released(questions, data)
+    if is_released and kind is OUTSOURCING:
+        questions = _as_released(questions, request.POST)
     if not questions:
         return go_to(request, "resume_proposal", pk=record.proposal_id)
     versions = ActivityVersion.objects.filter(activity=getattr(record, "providing_activity_id", record.activity_id))

@@ -51,6 +51,8 @@ ROWS = {
     "remove_paper_attachment": ("councils.MeetingAttachment", "pk"),
     "undo_outcome": ("councils.Outcome", "pk"),
 }
+# Without these queries the pages redirect to the sheet.
+QUERIES = {"answer_cell": {"cell": "purpose"}, "recorded_changes": {"entered_by": ""}}
 ROLES = set(Role) - {Role.SYSTEM}
 # Words in addresses that no page beside them has.
 WORDS = {"rule": "K8", "day": "2022-04-01", "kind": "disclosure", "code": "linkage-record"}
@@ -181,7 +183,7 @@ class Walk:
         refused = {user: status for user, status in expected.items() if status != 200}
         if name not in SENT:
             for user, status in expected.items():
-                got = self._people[user].get(address).status_code
+                got = self._people[user].get(address, QUERIES.get(name)).status_code
                 # What only the present state forbids is refused on a page that says so.
                 self._hold(user, address, status, 403 if got == 409 else got)
             # Each role without the line was just refused, before any view; of them one sends the form too.

@@ -114,7 +114,7 @@ def test_no_page_shows_an_unconfirmed_answer_as_passed(client):
             {"cloud": "yes"},
             "outsourcing",
             # The period is asked for its end, which a linkage does not need.
-            {"subject", "work", "site", "duty", "period", "method", "linkage_end", "handover", "subcontracting"},
+            {"subject", "work", "site", "duty", "period", "method", "linkage_end", "subcontracting"},
         ),
     ],
 )

@@ -94,6 +94,13 @@ def test_a_sheet_that_is_added_by_hand_is_offered_the_partner_and_the_first_day(
     assert offered == ["見本株式会社", "R29.4.1", ""]
 
 
+def test_a_cloud_that_stores_the_data_is_not_offered_to_keep_nothing(client):
+    linkage = start(client, "linkage").context["asked"].record
+    for cloud, is_offered in [("no", True), ("yes", False)]:
+        send(client, linkage, "partner", partner_name="見本株式会社", linked_on="R29.4.1", cloud=cloud)
+        assert ('value="nothing_kept"' in client.get(address(linkage, "handling")).text) == is_offered
+
+
 def test_a_duplicate_is_named_once_as_soon_as_the_partner_is_known(client):
     contract = start(client, "outsourcing", "linkage").context["asked"].record
     same = {"activity_number": contract.activity_number, "activity_name": contract.activity_name}

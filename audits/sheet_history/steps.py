@@ -1,6 +1,7 @@
 """A step is one line of すべての変更, and an edit is what it did to one field."""
 
-from dataclasses import dataclass, field
+import dataclasses
+from dataclasses import dataclass
 from datetime import datetime
 from enum import Enum, auto
 
@@ -49,7 +50,7 @@ class Step:
     phase: Phase | None  # None unless it edits a draft
     reason: str
     returned: Write | None = None  # the return that it follows
-    edits: list["Edit"] = field(default_factory=list)
+    edits: list["Edit"] = dataclasses.field(default_factory=list)
 
     @property
     def first(self) -> Write:
@@ -78,7 +79,7 @@ class Edit:
     is_original: bool  # the entry began with it
     approval: Approval | None = None
     acceptance: Write | None = None  # the office's 登録 or 受理
-    saves: list[Write] = field(default_factory=list)
+    saves: list[Write] = dataclasses.field(default_factory=list)
     is_first_day: bool = False  # it says from when a change holds
     follows_base: bool = False  # `before` is the first day of the version before, which still stands
 

@@ -141,7 +141,8 @@ def _casts(letters: Image.Image, shadow: Image.Image) -> Iterator[Image.Image]:
     for glow in _GLOWS:
         thick = widened(widened(at_least(letters, 64), glow // 2), glow - glow // 2) if glow else letters
         x, y = _centre(thick)
-        moved = thick.rotate(0, Image.Resampling.BILINEAR, translate=(shadow_x - x, shadow_y - y))
+        shift = (1, 0, x - shadow_x, 0, 1, y - shadow_y)
+        moved = thick.transform(thick.size, Image.Transform.AFFINE, shift, Image.Resampling.BILINEAR)
         for blur in _BLURS:
             yield _as_bright_as(shadow, moved.filter(ImageFilter.GaussianBlur(blur)))
 

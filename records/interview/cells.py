@@ -1,6 +1,6 @@
 """The way from a cell of a 記録票 to its questions."""
 
-from collections.abc import Collection, Sequence
+from collections.abc import Sequence
 
 from records.interview.script import Question, questions, questions_of
 from records.interview.steps import applies
@@ -38,16 +38,3 @@ def questions_in(record: RecordVersion, cell: str, records: Sequence[RecordVersi
     """Return the questions that fill a row. `records`: of the proposal."""
     filling = [question for question in all_questions(record) if cell in printing_cells(question, record)]
     return [question for question in filling if applies(question, record, records)]
-
-
-def unprinted_questions(
-    record: RecordVersion, records: Sequence[RecordVersion], printed: Collection[str]
-) -> list[Question]:
-    """Return the questions with an answer that none of the `printed` rows shows."""
-    found = []
-    for question in all_questions(record):
-        main_fields = [field for field in question.sheet_fields(record) if not field.is_folded]
-        has_unprinted_field = any(field.cell not in printed for field in main_fields)
-        if has_unprinted_field or printing_cells(question, record).isdisjoint(printed):
-            found.append(question)
-    return [question for question in found if applies(question, record, records)]

@@ -107,7 +107,7 @@ def resume_proposal(request: SignedInRequest, pk: int) -> HttpResponse:
 def answer_questions(
     request: SignedInRequest, kind: RecordKind, pk: int, slug: str, sections: NewSections
 ) -> HttpResponse:
-    """One page. Opened from 回答の確認 (`checking`) it has the sheet's shared questions too, and leads back there."""
+    """One page. With `?checking`, as released links have it, it asks shared questions too and leads to the sheet."""
     data = request.POST if request.method == "POST" else None
     try:
         rows = kind.model.objects.select_related("proposal").only("proposal")  # `records` reads the sheet itself

@@ -30,6 +30,8 @@ def visible_versions(user: User, kind: RecordKind, pk: int, day: date) -> dict[i
     rows = rows.select_related("proposal__department__parent", *related).annotate(
         may_open_proposal=Exists(proposal), has_proposal_page=Value(modules.is_on("view_proposal"))
     )
+    if "partner" in related:  # the pages only name it
+        rows = rows.defer("partner__certifications", "partner__policies", "partner__note", "partner__source_note")
     rows = rules.permitted(with_present_names(rows, kind, day), user, kind.view_page)
     versions = {version.pk: version for version in rows.order_by()}
     for version in versions.values():

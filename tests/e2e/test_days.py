@@ -100,7 +100,7 @@ def test_the_head_sends_a_file_back_approves_it_when_it_comes_again_and_looks_ah
 def test_the_office_starts_two_clocks_accepts_a_file_and_looks_at_meeting_calendar_and_year(ward):
     send_to_the_office(collection_draft(**FILLED))
     told(a_meeting())
-    incident.report(ward.window("suishin-tanto"), "101名分")
+    incident.report(ward.window("suishin-tanto"), "101")
     page = ward.window()
     sign_in(page, "kokai-tanto")
 

@@ -159,9 +159,9 @@ def test_everyday_words_lead_to_the_page():
 @pytest.mark.parametrize("typed", ["変更履歴", "操作ログ"])
 def test_who_may_not_open_the_whole_trail_first_learns_where_each_history_is(typed):
     assert urls(typed, person(Role.AUDITOR))[0] == reverse("change_list")
-    assert urls(typed, person(Role.OFFICE))[:4] == [
+    assert urls(typed, person(Role.OFFICE))[:5] == [
         reverse("manual_task", args=["change-list"]),
-        *map(reverse, ["proposal_list", "activity_list", "personal_file_list"]),
+        *map(reverse, ["proposal_list", "outsourcing_list", "activity_list", "personal_file_list"]),
     ]
 
 

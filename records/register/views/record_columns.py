@@ -153,7 +153,7 @@ def _grounds(record: Any) -> str:
 EXTRA = {code: _extra(kind) for code, kind in KINDS.items()}
 _ALL = ["activity__number", "activity_name", "department_name", "status", "valid_from", "valid_to", "ends_on"]
 _GROUNDS = ["criterion_type", "grounds", "applied_on"]
-_DATED = [*_ALL, "continues_from", "period_from", "period_to", "route"]
+_DATED = [*_ALL, "continues_from", "period_from", "period_to", "route", "replaces"]
 FIELDS = {
     LINKAGE.code: [*_ALL, "partner_name", "linked_on", "changed_on", "replaces", "council_date", "consultation_number"],
     OUT_OF_PURPOSE.code: [*_DATED, "providing_activity_name", "providing_department_name", *_GROUNDS],

@@ -69,7 +69,7 @@ def test_a_double_click_without_scripts_creates_one_file_and_one_sheet(ward):
     page.get_by_label("電算結合記録票").check()
     page.get_by_label(BUSINESS).check()
     page.get_by_role("button", name="追加").dblclick()
-    page.wait_for_url("**/edit/")
+    page.wait_for_url("**/questions/purpose/")
     ward.settle()
     assert Proposal.objects.count() == before + 1
     assert LinkageVersion.objects.count() == sheets + 1

@@ -78,8 +78,7 @@ def _render(request: SignedInRequest, entry: Entry[Version], default: Version) -
     }
     if request.GET.get("print"):
         return render(request, "audits/sheet_history/print.html", context | {"is_print": True, "opens_unprinted": True})
-    context.update(_selection(request, history))
-    return render(request, "audits/sheet_history/page.html", context)
+    return render(request, "audits/sheet_history/page.html", context | _selection(request, history))
 
 
 def _selection(request: SignedInRequest, history: SheetHistory[Version]) -> dict[str, object]:

@@ -95,7 +95,7 @@ class SheetCells:
     def finish(self) -> None:
         """Judge the ranges, which the file lists after the cells."""
         filled = sorted(self._values)
-        self._cramped.update(filter(self._is_squeezed, filled))
+        self._cramped |= set(filter(self._is_squeezed, filled))
         for reference in self._merges:
             first, last = _corners(reference)
             self._running_on.pop(first, None)

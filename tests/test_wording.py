@@ -39,6 +39,26 @@ QUOTATIONS = {
     "fixtures/layouts/papers.json": "headings and set phrases of the papers of 2013 and of 新宿区, word for word",
     "fixtures/layouts/file-entry.json": "the headings of the national standard form 個人情報ファイル簿（単票）",
 }
+# What a clerk does not know → the explanation that must stand beside it; None where the word was replaced.
+JARGON = {
+    "情報提供等記録": "情報連携の記録",
+    "できる規定": "任意（",
+    "読取り?結果": None,
+    "類型(による|的な)諮問": None,
+    "要確認操作": None,
+}
+# Released words of exports, stored keys, and patterns. A screen shows other words, or explains these.
+KEPT_JARGON = {
+    ("audits/models/changes.py", "要確認操作の基準"),
+    ("disclosures/models/requests.py", "情報提供等記録"),
+    ("records/models/grounds.py", "情報提供等記録を含む"),
+    ("records/models/record_versions.py", "できる規定"),
+    ("records/review/checks/contracts.py", "できる規定|出来る規定|義務規定|(?:法律|法令)上の義務|任意規定"),
+    ("records/review/checks/fields.py", "個人番号を含む|情報提供等記録"),
+    ("records/review/checks/parts.py", "義務・できる規定の別"),
+    ("fixtures/interview.toml", 'settles = ["義務・できる規定の別"]'),
+}
+TEMPLATE_COMMENTS = re.compile(r"{#.*?#}|{% comment.*?%}.*?{% endcomment %}", re.S)
 FOREIGN = re.compile("|".join(WARDS_WORDS))
 JAPANESE = re.compile(r"[぀-ヿ㐀-鿿]")
 NOT_SHOWN = re.compile(r"{#.*?#}|{% comment.*?%}.*?{% endcomment %}|<!--.*?-->|<[^>]*?(?=\s)|{%.*?%}", re.S)
@@ -115,6 +135,24 @@ def foreign_words(name: str, text: str) -> list[str]:
 def test_everything_is_written_in_the_wards_words():
     names = [name for name in files() if name not in QUOTATIONS]
     assert [line for name in names for line in foreign_words(name, (ROOT / name).read_text(encoding="utf-8"))] == []
+
+
+def unexplained_jargon(name: str) -> Iterator[tuple[str, str]]:
+    """A template is read with its tags, whose arguments are labels too."""
+    text = (ROOT / name).read_text(encoding="utf-8")
+    for word, explanation in JARGON.items():
+        if not re.search(word, text):
+            continue
+        strings = python_strings(text) if name.endswith(".py") else plain_lines(TEMPLATE_COMMENTS.sub("", text))
+        for _, shown in strings:
+            if re.search(word, shown) and not (explanation and explanation in shown):
+                yield name, shown
+
+
+def test_jargon_is_replaced_or_explained_where_it_stands():
+    names = [name for name in files() if not name.endswith(".json") and "/migrations/" not in name]
+    names += ["fixtures/interview.toml", "fixtures/filing.toml", "docs/manual.md"]
+    assert {found for name in names for found in unexplained_jargon(name)} == KEPT_JARGON
 
 
 @pytest.mark.parametrize("name", QUOTATIONS)

@@ -56,6 +56,7 @@ class Master:
     code         in the URLs
     description  one sentence on the index and above the form
     columns      fields' names or columns; the period is added where the model has `valid_to`
+    name         on its pages, in place of the model's
     form         a model form with further fields or checks; the admin's, where that has one
     fields       those of the form, where neither it names them nor all editable ones are meant
     optional_notes  what stands in place of 「任意」 behind a field that some rows require
@@ -89,6 +90,7 @@ class Master:
     description: str
     columns: Sequence[str | Column]
     _: KW_ONLY
+    name: str = ""
     form: type[forms.ModelForm] = forms.ModelForm
     fields: Sequence[str] = ()
     optional_notes: Mapping[str, str] | None = None
@@ -115,8 +117,8 @@ class Master:
 
     @property
     def title(self) -> str:
-        """The model's name."""
-        return str(self.model._meta.verbose_name)
+        """Its own name, or the model's."""
+        return self.name or str(self.model._meta.verbose_name)
 
     @property
     def is_on(self) -> bool:

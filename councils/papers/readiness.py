@@ -166,7 +166,7 @@ def without_number(parts: Sequence[Part]) -> Iterator[Obstacle]:
                 if line.item.lacks_number:
                     yield _of_item("諮問番号がありません", line, "number_consultation")
                 if looks_like_a_case(line.item):
-                    words = f"類型による諮問に該当する可能性があります（{CITATION}では報告とします）"
+                    words = f"委託などを一律に諮問する議題と思われます（{CITATION}では報告とします）"
                     yield _of_item(words, line, "edit_agenda_item")
 
 

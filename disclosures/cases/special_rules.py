@@ -22,7 +22,10 @@ ASSEMBLY_NOTE = (
     "議会が保有する情報に、法の開示等の規定は適用されません（法第2条第11項第2号）。"
     "期限、応じない理由、通知書の根拠、発出者および教示は、議会の条例で確認してください。"
 )
-EXCHANGE_RECORD_NOTE = "情報提供等記録は、移送できず、利用停止請求の対象にもなりません（番号法第31条第1項）。"
+EXCHANGE_RECORD_NOTE = (
+    "情報提供等記録（マイナンバーによる情報連携の記録）は、"
+    "移送できず、利用停止請求の対象にもなりません（番号法第31条第1項）。"
+)
 
 
 def allegations(case: DisclosureRequest, bodies: Collection[Body]) -> list[str]:

@@ -58,6 +58,7 @@ class CellForm:
         for name, choices in _CATEGORIES.items():
             field = forms.TypedChoiceField(
                 label=self.form[name].label,
+                help_text=self.form[name].help_text,
                 choices=[*choices, (stored.UNCONFIRMED, data_categories.UNCONFIRMED)],
                 coerce=lambda code: "" if code == stored.UNCONFIRMED else code,
                 required=False,

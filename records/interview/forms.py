@@ -20,7 +20,7 @@ from records.interview.steps import followers, linkages_beside
 from records.models import OutsourcingVersion, RecordVersion
 from records.review.checks.items import split_items
 from records.review.services.completeness import missing_fields
-from records.sheets import activity_values
+from records.sheets import activity_values, data_categories
 from records.sheets.carrying import carried_values, earlier_of_another_kind
 from records.sheets.data_categories import FIELDS as CATEGORIES
 from records.sheets.fields import SheetField
@@ -182,7 +182,7 @@ class PageForm:
             known |= {"persons": stored.OTHER, "persons_other": activity.persons}
         for name in known.keys() & self.form.fields.keys():
             self.form.initial[name] = known[name]
-            self.form[name].help_text = f"{activity_values.SOURCE}から引き継ぎました。異なる場合は、修正してください。"
+            self._name_source(name, activity_values.SOURCE)
 
     def _fill_from_earlier_sheet(self, records: Sequence[RecordVersion]) -> None:
         """Offer a sheet that was added by hand what one of another kind says, on a page that is still open."""
@@ -192,11 +192,15 @@ class PageForm:
         source = earlier_of_another_kind(record, records)
         if source is None:
             return
-        note = f"{kind_of(source).label}から引き継ぎました。異なる場合は、修正してください。"
         for name, value in carried_values(record, source).items():
             if name in self.names:
                 self.form.initial[name] = value
-                self.form[name].help_text = note
+                self._name_source(name, kind_of(source).label)
+
+    def _name_source(self, name: str, source: str) -> None:
+        """A filled field needs no example, but a legal term still needs its explanation."""
+        explanation = self.form.fields[name].help_text if name in data_categories.FIELDS else ""
+        self.form[name].help_text = f"{explanation}{source}から引き継ぎました。異なる場合は、修正してください。"
 
     def _narrow_grounds(self) -> None:
         """To those that the law opens for this record; what is ticked stays, so that it can be taken back."""

@@ -29,7 +29,7 @@ GROUND_DOCUMENTS = (
     Column("dated", "日付", is_date=True),
     Column("subject", "件名", needed=True),
     Column("article", "条"),
-    Column("force", "義務・できる規定", choices={"duty": "義務", "discretion": "できる規定"}),
+    Column("force", "義務・任意（できる規定）", choices={"duty": "義務", "discretion": "できる規定"}),
 )
 # `RecordVersion.owner` as an expression.
 OWNER = Coalesce(

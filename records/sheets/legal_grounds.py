@@ -136,7 +136,10 @@ def ground_problems(record: Any) -> Iterator[str]:
     """What the law refuses of the current grounds that are ticked. Queries only without 特定個人情報."""
     ticked = [CURRENT_GROUNDS[code] for code in record.grounds if code in CURRENT_GROUNDS]
     if record.number_data == NumberData.EXCHANGE_LOG and kind_of(record) is OUT_OF_PURPOSE:
-        yield "情報提供等記録は、目的外に利用できません（番号法第31条第1項）。利用する情報から除いてください。"
+        yield (
+            "情報提供等記録（マイナンバーによる情報連携の記録）は、目的外に利用できません（番号法第31条第1項）。"
+            "利用する情報から除いてください。"
+        )
     elif not record.has_number_data and any(isinstance(ground, NumberGround) for ground in ticked):
         yield "番号法の根拠は、特定個人情報を含むときだけ選択できます。「特定個人情報」の欄か、根拠を改めてください。"
     elif ticked:

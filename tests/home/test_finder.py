@@ -146,6 +146,8 @@ def test_everyday_words_lead_to_the_page():
         ("祝日", office, reverse("closed_day_list")),
         ("研修の種別", office, reverse("master_rows", args=["training-kinds"])),
         ("第3号様式 印刷", clerk, reverse("out_of_purpose_list")),
+        ("要確認操作", user_of(Role.AUDITOR), reverse("unusual_changes")),
+        ("要確認操作の基準", office, reverse("master_rows", args=["watch-policies"])),
         ("年報", office, reverse("annual_report")),
         ("事務登録簿", clerk, reverse("activity_list")),
         ("延長", office, reverse("request_list")),

@@ -36,7 +36,7 @@ class RequestForm(ConditionalForm):
     SECTIONS: tuple[tuple[str, tuple[str, ...]], ...] = (
         ("訂正または利用停止の請求のとき", ("disclosed_on", "disclosure", "information")),
         ("開示の実施の希望があるとき", ("wished_method", "wished_on")),
-        ("移送を受けた請求・情報提供等記録のとき", ("transferred_from", "transferred_on", "is_exchange_record")),
+        ("移送を受けた請求・情報連携の記録のとき", ("transferred_from", "transferred_on", "is_exchange_record")),
     )
 
     GROUPS: tuple[tuple[str, str, tuple[str, ...]], ...] = (("post", "", ()),)
@@ -79,7 +79,9 @@ class RequestForm(ConditionalForm):
         help_text="期限は、移送元が受け付けた日から起算します。その日を「請求のあった日」に入力してください。",
     )
     transferred_on = day_box("移送を受けた日", required=False)
-    is_exchange_record = forms.BooleanField(label="情報提供等記録についての請求である", required=False)
+    is_exchange_record = forms.BooleanField(
+        label="情報提供等記録（マイナンバーによる情報連携の記録）についての請求である", required=False
+    )
     is_late_checked = forms.BooleanField(label="期限を経過していることを確認した", required=False)
 
     def __init__(self, *args: Any, **kwargs: Any) -> None:

@@ -188,6 +188,7 @@ class AnswerForm(CaseForm):
         if self.grounds.grounds:
             choices = [_CHOOSE, *self.grounds.labels.items()]
             ground = forms.ChoiceField(label="条文・文例", choices=choices, required=not self.grounds.has_assembly)
+            ground.help_text = "開示しない根拠です。"
             self._add(prefix + "ground", ground, "議会の文書では不要")
             ground.widget = AskingSelect(choices=choices)
             ground.widget.asks = {hint.key: str(hint.number) for hint in self.phrase_hints}

@@ -109,6 +109,7 @@ class CountForm(CaseForm):
             fields[name].initial = value
         self.count_names = list(fields)
         self.optional_notes = self.optional_notes | dict.fromkeys(self.count_names[1:], "")
+        self.optional_notes["persons"] = "分かる場合は必須"
         self.optional_notes["persons_certainty"] = "人数を入力した場合は必須"
         self.fields |= fields
         for name in _TEXT_FIELDS.keys() & self.data.keys():
@@ -250,7 +251,7 @@ def _person_fields() -> dict[str, forms.Field]:
         label="人数の確度",
         choices=[("", "選択してください"), *Certainty.choices],
         required=False,
-        help_text="入力した人数の一部だけが対象の場合は、「最大」を選択します。",
+        help_text="確定した数かどうか。その一部だけが対象の場合は「最大」です。",
     )
     return {"persons": persons, "persons_certainty": certainty}
 

@@ -51,6 +51,7 @@ _EXAMPLES = {
     "has_my_number": "個人番号（マイナンバー）を含む個人情報",
     "risks_property": "クレジットカード番号などが不正に利用されるおそれ",
     "is_wrongful": "盗難、不正アクセス、不正な持出しなど",
+    "is_encrypted": "第三者が読めないように暗号化し、その鍵も漏れていない",
 }
 
 
@@ -117,10 +118,12 @@ class IncidentForm(CountForm):
     )
     noticed_on = day_box(
         "発覚日",
-        help_text=localize_lazy("区または委託先などが最初に事態を知った日。区直営の事故では、報告期限の起算日です。"),
+        help_text=localize_lazy(
+            "区または委託先などが最初に事態を知った日。区直営の事故では、報告期限をこの日から数えます。"
+        ),
     )
     department_knew_on = day_box(
-        "所管課が知った日", help_text="委託先などの事故では、連絡を受けた日。報告期限は、この日から起算します。"
+        "所管課が知った日", help_text="委託先などの事故では、連絡を受けた日。報告期限は、この日から数えます。"
     )
     summary = text_box(
         "内容",
@@ -144,12 +147,12 @@ class IncidentForm(CountForm):
     secondary_damage_note = text_box("二次被害の内容", 2, required=False)
     data_items = text_box("個人情報の項目", 2, required=False, help_text="例：氏名、住所")
     payment_means = choice("悪用のおそれがある支払手段", PaymentMeans, help_text="本人への注意喚起に記載します。")
-    identifiability = choice("本人の識別", Identifiability)
+    identifiability = choice("本人の識別", Identifiability, help_text="漏れた情報から、誰のものかが分かるか")
     cause_code = forms.ModelChoiceField(
         label="原因の分類", queryset=CauseCode.objects.none(), required=False, empty_label=NOT_KNOWN[1]
     )
     cause = text_box("原因", 3, required=False, help_text="通知と公表にも使います。氏名は入力しないでください。")
-    cause_certainty = choice("原因の確度", CauseCertainty)
+    cause_certainty = choice("原因の確度", CauseCertainty, help_text="原因がどこまで確かか")
     actor = forms.ChoiceField(label="発生元", choices=[("", "選択してください"), *ActorKind.choices])
     actor_note = forms.CharField(
         label="発生元の補足",

@@ -19,7 +19,7 @@ class CriteriaClosed(DomainError):
 
     def __init__(self, names: list[str]) -> None:
         super().__init__(
-            "審議会事前一括承認基準は、令和5年4月1日から新しい事例に使えません（法の下では、類型的な諮問は不要です）："
+            "審議会事前一括承認基準は、令和5年4月1日から新しい事例に使えません（法の下では、一律の諮問は不要です）："
             + "、".join(names)
         )
 

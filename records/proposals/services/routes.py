@@ -15,11 +15,11 @@ from records.proposals.wording import reworded
 from records.sheets.kinds import kind_of
 from records.states import Route
 
-_NOTIFY = "法の下では、類型的な諮問は不要です（法第129条）。届出として、受理により手続が完了します。"
+_NOTIFY = "法の下では、審議会への一律の諮問は不要です（法第129条）。届出として、受理により手続が完了します。"
 _TELL = "審議会に報告します。効力は、期間の初日または適用日からです。"
 _ASK = "庁内の管理運営会議に付議します。"
 # No source says how an end was dealt with: the office decides.
-_NOTIFY_END = "法の下では、類型的な諮問は不要です（法第129条）。終了は届出として扱います。"
+_NOTIFY_END = "法の下では、審議会への一律の諮問は不要です（法第129条）。終了は届出として扱います。"
 _TELL_END = "終了を、審議会に報告します。"
 _ASK_END = "終了についても審議会の意見を聴きます。"
 _NEW = {Route.NOTIFICATION: _NOTIFY, Route.REPORT: _TELL}

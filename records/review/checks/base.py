@@ -8,6 +8,7 @@ from typing import NamedTuple
 from common.municipality import localize
 from records.models import RecordVersion
 from records.proposals.wording import is_model_ward
+from records.review.checks.parts import label_of
 from records.review.checks.reading import Facet, Reading
 from records.sheets.kinds import RecordKind
 
@@ -51,6 +52,11 @@ class Finding:
     hint: str = ""
     # The sheets that the page offers to add.
     missing_kinds: tuple[RecordKind, ...] = ()
+
+    @property
+    def part_labels(self) -> list[str]:
+        """The parts in the words of a screen."""
+        return [label_of(part) for part in self.parts]
 
 
 @dataclass(frozen=True)

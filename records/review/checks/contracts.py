@@ -1,6 +1,7 @@
 """審議会の問い K8–K12: what council members asked about contracts, staff and grounds, as checks before 付議."""
 
 from records.review.checks.base import Finding, Passage, Rule, of_parts
+from records.review.checks.parts import DUTY
 from records.review.checks.questions import BOTH, MINUTES, ONLY_OUTSOURCING
 from records.review.checks.reading import Facet, Reading, folded, sentences, together, told
 from records.review.checks.words import is_public_body
@@ -99,7 +100,7 @@ def _ground(reading: Reading) -> Finding | None:
     forces = {row.get("force") for record in reading.records for row in record.ground_documents}
     return of_parts(
         {
-            "義務・できる規定の別": bool(forces - {"", None}) or told(_DUTY, reading.text),
+            DUTY: bool(forces - {"", None}) or told(_DUTY, reading.text),
             "前回承認分の検証": not reading.is_change or told(_REVIEWED, reading.text),
         },
         {"検証": "と、前回承認分の検証結果（事故・苦情・ログ点検・従事者の交代）" if reading.is_change else ""},
@@ -151,7 +152,7 @@ RULES = (
     ),
     Rule(
         "K11", "根拠と前回の検証",
-        "根拠は「義務」ですか「できる規定」ですか。区が行う理由{検証}を記入してください。",
+        "法令上の義務ですか、任意（できる規定）ですか。区が行う理由{検証}を記入してください。",
         (
             Passage("委託で取り扱わせることが出来るという「出来る規定」なんですよね。", MINUTES),
             Passage("事務を委託したことについての検証なりはどうだったのか", MINUTES),

@@ -269,7 +269,7 @@ RULES = (
     ),
     Rule(
         "F4", "承認基準の終了", "事前一括承認基準は、この事例には適用できません。",
-        _because("法の適用後は、類型的な諮問は行いません。", f"{ACT}第129条"),
+        _because("法の適用後は、一律の諮問は行いません。", f"{ACT}第129条"),
         _criteria_open, level=_STOP, examines=_has_grounds,
     ),
     Rule(

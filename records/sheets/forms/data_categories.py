@@ -11,15 +11,16 @@ from web.forms import RowForm
 _CHOICES = {"sensitive_data": SensitiveData.choices, "number_data": NumberData.choices}
 _HELP = {
     "sensitive_data": "病歴、障害、健康診断の結果、犯罪の経歴など（法第2条第3項）。",
-    "number_data": "個人番号を含む個人情報です。",
+    "number_data": "マイナンバーを含む個人情報です。情報提供等記録は、マイナンバーによる情報連携の記録です。",
 }
 
 
 def ask_for_categories(form: Any) -> None:
-    """Offer 未確認 beside the answers."""
+    """Offer 未確認 beside the answers, and explain the terms."""
     for name in FIELDS:
         field = form.fields[name]
-        field.choices, field.help_text = [("", UNCONFIRMED), *_CHOICES[name]], field.help_text or _HELP[name]
+        field.choices = [("", UNCONFIRMED), *_CHOICES[name]]
+        field.help_text = _HELP[name] + field.help_text
 
 
 def show_suggestions(form: Any, record: Any) -> None:

@@ -21,6 +21,7 @@ from common.views import answer_form, go_to
 from organization.forms import LoginForm, PasswordForm
 from organization.models import User
 from signin import buffering, keeping, methods, presenting, services
+from signin.demo import demo_tour
 from signin.forms import RestoreForm, SignInForm
 from signin.ldap.backend import LDAP_BACKEND
 
@@ -38,13 +39,14 @@ class LoginView(auth.LoginView):
         return perform_login(self.request, form.get_user(), redirect_url=self.get_success_url())
 
     def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
-        """Also whether a form waits for its writer, and the ward's directory if it has one."""
+        """Also whether a form waits for its writer, the ward's directory if it has one, and the demo's accounts."""
         if not municipality.last_read().name:  # no page has read it since this process began
             with suppress(DatabaseError):
                 municipality.current()
         directory = settings.OIDC_NAME if settings.OIDC_SERVER else ""
         is_kept = keeping.KEY in self.request.session
-        return super().get_context_data(**kwargs) | {"is_kept": is_kept, "directory": directory}
+        context = {"is_kept": is_kept, "directory": directory, "tour": demo_tour()}
+        return super().get_context_data(**kwargs) | context
 
 
 class ChangePasswordView(auth.RedirectURLMixin, auth.PasswordChangeView):

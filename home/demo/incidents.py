@@ -67,19 +67,22 @@ def _closed(scenario: Scenario, year: int, items: list[Mapping[str, Any]]) -> It
 
 
 def _published_on(day: date, today: date) -> PartialDate | str:
-    """With the batch after its half-year; empty where that is still to come."""
+    """With the batch after its half-year, by today at the latest; empty while the half-year runs."""
     year = fiscal_year.of(day)
-    batch = rolled(date(year, 10, 20) if day < date(year, 10, 1) else date(year + 1, 4, 20))
-    return PartialDate.of(batch) if batch <= today else ""
+    next_half = date(year, 10, 1) if day < date(year, 10, 1) else fiscal_year.first_day(year + 1)
+    if today < next_half:
+        return ""
+    return PartialDate.of(min(rolled(next_half.replace(day=20)), today))
 
 
 def load_open_incidents(scenario: Scenario) -> None:
     """Reported by its department, or accepted and judged: a head applies where the facts say so."""
     for item in scenario.data["open_incidents"]:
-        day = scenario.ago(item["days"])
+        # It happened at work, but may come to light on a closed day. Else a holiday would use up the 速報's days.
+        day = max(scenario.today - timedelta(days=item["days"]), fiscal_year.first_day(scenario.year))
         incident = reporting.report_incident(
             department=scenario.departments[item["department"]],
-            values=_values(item, day),
+            values=_values(item, scenario.ago(item["days"]), day),
             figures=parse(item["figures"]),
             token=token("incident", item["values"]["title"]),
             on=day,
@@ -96,11 +99,12 @@ def load_open_incidents(scenario: Scenario) -> None:
             duties.answer_duties(incident, answers=answers, lock=incident.lock, on=day, actor=SYSTEM)
 
 
-def _values(item: Mapping[str, Any], day: date) -> dict[str, Any]:
+def _values(item: Mapping[str, Any], occurred_on: date, noticed_on: date) -> dict[str, Any]:
     return {
         **item["values"],
         **{name: f"{MARK}{item['values'][name]}" for name in ("title", "summary")},
-        **dict.fromkeys(("occurred_on", "noticed_on", "department_knew_on", "office_knew_on"), PartialDate.of(day)),
+        "occurred_on": PartialDate.of(occurred_on),
+        **dict.fromkeys(("noticed_on", "department_knew_on", "office_knew_on"), PartialDate.of(noticed_on)),
         **dict.fromkeys(("has_special_care", "has_my_number", "is_encrypted", "risks_property", "is_wrongful"), False),
         "kind": IncidentKind.objects.get(name=item["kind"]),
         "recipient": Recipient.OTHER_PERSON,

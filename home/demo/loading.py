@@ -11,12 +11,12 @@ from django.db import transaction
 from django.utils import timezone
 from django_tasks import task
 
-from administration.layouts.services import edit_layout
 from audits.models import TrailCheck
 from audits.services.trail_checks import check_trail
 from audits.trail import indexing
 from dispatches.models import ApprovalPolicy, Mode
 from dispatches.services.upgrade import register_issued
+from disposal.services.drawing_up import draw_up_disposal
 from files import issued
 from history.writing import SYSTEM, request_id
 from home.demo import assessments, audits, council, incidents, proposals, registers, reports, requests, surveys
@@ -25,13 +25,10 @@ from home.demo.oversight import load_oversight
 from home.demo.past import load_past
 from home.demo.safeguards import load_safeguards
 from home.demo.scenario import Scenario
+from home.demo.settings import load_settings
 from notices.models import Notice
-from organization.demo import SAMPLE
-from organization.models import Ward
-from organization.services import save_ward
-from printing.models import SheetLayout
+from organization.models import Role
 from records.demo.demo import load_ward
-from records.models import LeadTime
 
 
 def load_demo(ward: str, *, in_background: bool = False) -> None:
@@ -57,15 +54,14 @@ def load_samples(ward: str, today: date) -> None:
     """Add the samples to the demo ward `ward` as `records.demo.demo.load_ward` has left it."""
     scenario = scenario_of(ward, today)
     with request_id(uuid.uuid4().hex):
-        _give_address(scenario)
-        _number_forms(scenario)
+        load_settings(scenario)
         load_custom_fields(scenario)
-        LeadTime(days=14, basis=SAMPLE).save_as(SYSTEM, action="load_demo")
         proposals.settle_old_proposals(scenario)
         requests.finish_old_requests(scenario)
         registers.load_records(scenario)
         load_past(scenario)
         registers.load_files(scenario)
+        registers.settle_file_duties(scenario)
         requests.load_finished_requests(scenario)
         incidents.load_closed_incidents(scenario)
         surveys.load_last_survey(scenario)
@@ -81,6 +77,7 @@ def load_samples(ward: str, today: date) -> None:
         incidents.load_open_incidents(scenario)
         load_safeguards(scenario)
         load_oversight(scenario)
+        _draw_up_disposal(scenario)
         register_issued()
         _ask_for_approvals()
 
@@ -103,20 +100,10 @@ def _ask_for_approvals() -> None:
     ApprovalPolicy(mode=Mode.IN_APPLICATION).save_as(SYSTEM, action="load_demo")
 
 
-def _give_address(scenario: Scenario) -> None:
-    ward = Ward.objects.get()
-    ward.address, ward.telephone = (scenario.data["ward"][name] for name in ("address", "telephone"))
-    save_ward(ward, actor=SYSTEM)
-
-
-def _number_forms(scenario: Scenario) -> None:
-    """As the office would enter them: the defaults have no numbers since the Act."""
-    numbers, today = scenario.data["form_numbers"], scenario.today
-    for layout in SheetLayout.objects.as_of(today).filter(code__in=numbers):
-        texts = {**layout.as_mapping(), "form_label": numbers[layout.code]}
-        edit_layout(
-            layout, texts=texts, valid_from=layout.valid_from, lock=layout.lock, reason=SAMPLE, actor=SYSTEM, on=today
-        )
+def _draw_up_disposal(scenario: Scenario) -> None:
+    day = scenario.ago(2)
+    with scenario.acting(Role.OFFICE, day) as officer:
+        draw_up_disposal(on=day, due_on=scenario.ahead(28), actor=officer)
 
 
 def scenario_of(ward: str, today: date) -> Scenario:

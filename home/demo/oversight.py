@@ -1,7 +1,10 @@
 """Samples of oversight: an inspection's checks, the rotation, a visit of the Commission, notices and complaints."""
 
+from datetime import timedelta
+
 from assessments.models import AssessedWork
 from audits.rotation.services import plan_rotation
+from common.working_days import rolled
 from complaints import services as complaints
 from complaints.models import Channel, Result, Topic
 from history.writing import SYSTEM
@@ -63,16 +66,16 @@ def _forms(scenario: Scenario) -> None:
 
 def _complaints(scenario: Scenario) -> None:
     texts = ("窓口で、住所を大きな声で読み上げられた。", "申込みをしていない講座の案内が届いた。")
-    for place, (text, topic, days) in enumerate(zip(texts, (Topic.SECURITY, Topic.USE), (40, 3), strict=True)):
-        day = scenario.ago(days)
-        values = {"received_on": day, "channel": Channel.PHONE, "topic": topic}
+    receipts = ((Topic.SECURITY, Channel.PHONE, scenario.ago(40)), (Topic.USE, Channel.ONLINE, scenario.today))
+    for place, (text, (topic, channel, day)) in enumerate(zip(texts, receipts, strict=True)):
+        values = {"received_on": day, "channel": channel, "topic": topic}
         values |= {"department": scenario.departments["tax"], "name": f"見本{letter(place)}", "text": MARK + text}
         row = complaints.receive_complaint(values=values, token=token("complaint", place), on=day, actor=SYSTEM)
+        due_on = rolled(day + timedelta(days=10))
+        referral = complaints.refer_complaint(
+            row, department=scenario.departments["tax"], text=MARK + text, due_on=due_on, on=day, actor=SYSTEM
+        )
         if place == 0:
-            tax = scenario.departments["tax"]
-            referral = complaints.refer_complaint(
-                row, department=tax, text=MARK + text, due_on=day, on=day, actor=SYSTEM
-            )
             complaints.answer_complaint_referral(referral, answer=f"{MARK}書面で確認する。", on=day, actor=SYSTEM)
             complaints.dismiss_complaint_leak(row, reason=f"{MARK}周囲に他の来庁者はいなかった。", on=day, actor=SYSTEM)
             answer = f"{MARK}住所は書面で確認するよう改めたことを説明した。"

@@ -12,9 +12,11 @@ from common.wareki import BLANK, PartialDate
 from exchange.lives import ACTION as IMPORT
 from exchange.lives import Life
 from file_register.defaults import organ_name
-from file_register.kinds import FileKind
+from file_register.kinds import FileKind, PublicRegister
 from file_register.migrating import migrate_files
+from file_register.models import PersonalFileVersion
 from file_register.services import bulk_publishing
+from file_register.services.publishing import publish_file_entry, remove_file_entry
 from history.writing import SYSTEM, Actor
 from home.demo.scenario import ACTION, Scenario, letter, token
 from organization.demo import SAMPLE
@@ -35,7 +37,7 @@ GROUND_REASON = f"{MARK}事務の遂行に必要な項目に限られ、本人�
 FIRST_YEAR = 2022
 ACT_BEGINS = date(2023, 4, 1)
 ENDING = {17: 40, 9: 65, 26: 80}  # place in the register: days until the period ends
-LATE_INSPECTIONS = {7: 370}  # place in the register: days since the last inspection
+LATE_INSPECTIONS = {7: 368}  # place in the register: days since the last inspection
 IMPORTED_DAYS_AGO = 26  # the 電算結合, before anybody changed one
 YEARLY = 4  # so many contracts of 収納課 are about to run out
 
@@ -179,6 +181,18 @@ def load_files(scenario: Scenario) -> None:
     migrate_files([_file(scenario, item) for item in scenario.data["files"]], actor=SYSTEM, reason=SAMPLE)
     seen = bulk_publishing.digest(bulk_publishing.candidates(scenario.today))
     bulk_publishing.publish_migrated_files(on=ACT_BEGINS, seen=seen, actor=SYSTEM)
+
+
+def settle_file_duties(scenario: Scenario) -> None:
+    """The samples with fixed dates leave a 公表 and a 消除 owed. Both were done in their time."""
+    versions = PersonalFileVersion.objects.as_of(scenario.today)
+    large = versions.get(name=scenario.data["file_to_publish"]).file
+    publish_file_entry(large, register=PublicRegister.ACT, on=ACT_BEGINS, actor=SYSTEM)
+    removal = scenario.data["file_to_remove"]
+    shrunk = versions.get(name=removal["name"]).file
+    removed_on = date.fromisoformat(removal["on"])
+    if removed_on <= scenario.today:
+        remove_file_entry(shrunk, on=removed_on, reason=removal["reason"], actor=SYSTEM)
 
 
 def _file(scenario: Scenario, item: Mapping[str, Any]) -> Life:

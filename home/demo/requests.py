@@ -20,8 +20,6 @@ from disclosures.letters import services as letters
 from disclosures.letters.subjects import subjects_of
 from disclosures.models import (
     DisclosureRequest,
-    ExecutionPolicy,
-    FeeSchedule,
     Ground,
     Intake,
     LetterKind,
@@ -63,11 +61,7 @@ def finish_old_requests(scenario: Scenario) -> None:
 
 
 def load_finished_requests(scenario: Scenario) -> None:
-    """Spread over last year, and over this year up to the open ones; and sample costs of their copies."""
-    payment = f"{MARK}写しの交付の際に窓口で納付してください。送付の場合は、納付書をお送りします。"
-    FeeSchedule(sheet_cost=10, payment=payment, source_note=SAMPLE).save_as(SYSTEM, action="load_demo")
-    offer = ExecutionPolicy(first_day=3, last_day=30, preparation_days=3, postage=110)
-    offer.save_as(SYSTEM, action="load_demo", reason=f"{MARK}区の実際の設定ではありません。")
+    """Spread over last year, and over this year up to the open ones."""
     outcomes = spread([(kind, count) for kind, count in scenario.data["requests_a_year"]])
     for year in (scenario.last_year, scenario.year):
         plan = []
@@ -83,7 +77,9 @@ def load_finished_requests(scenario: Scenario) -> None:
             )
         ]
         last = DisclosureRequest.objects.filter(fiscal_year=year).aggregate(last=Max("serial"))["last"] or 0
-        write_samples(samples, SAMPLE, first_serial=last + 1)
+        for ending in write_samples(samples, SAMPLE, first_serial=last + 1):
+            if ending.kind == OutcomeKind.WITHDRAWN:
+                closing.close_request(ending.case, retention_years=KEPT_YEARS, on=ending.decided_on, actor=SYSTEM)
 
 
 def _texts(place: int) -> dict[str, str]:

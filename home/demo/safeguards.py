@@ -20,8 +20,8 @@ def load_safeguards(scenario: Scenario) -> None:
     """With the departments that the fixture names."""
     begun = scenario.ago(100)
     days = {
-        "handlers_due_on": scenario.ago(20),
-        "self_check_due_on": scenario.ago(8),
+        "handlers_due_on": scenario.ago(1),
+        "self_check_due_on": scenario.ago(1),
         "logs_from": begun.replace(day=1),
     }
     values = dict.fromkeys(Duty.values, True) | days
@@ -103,7 +103,7 @@ def _review_logs(scenario: Scenario) -> None:
     scope = Scope(scenario.year, scenario.today)
     behind = {one.pk for one in _named(scenario, "unreviewed")}
     for one in evidence.periods(scope, evidence.systems(scope)):
-        is_left = one.department_id in behind and one.due_on > scenario.today - timedelta(days=35)
+        is_left = one.department_id in behind and one.due_on >= scenario.today
         if one.last < scenario.today and not is_left:
             day = min(rolled(one.last + timedelta(days=5)), scenario.today)
             values = {"first_day": one.first, "last_day": one.last, "reviewed_on": day, "reviewer": "見本Ａ"}

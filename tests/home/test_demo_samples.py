@@ -1,7 +1,9 @@
 """The samples that load_demo places around the day of loading."""
 
+import csv
 import re
 from datetime import date
+from pathlib import Path
 
 import pytest
 from django.core.management import call_command
@@ -21,8 +23,10 @@ from disclosures.models import DisclosureRequest, Referral, RequestStatus
 from history.links import Link
 from history.writing import SYSTEM
 from home.demo.loading import finish
+from home.first_run.open_settings import SETTINGS
+from home.inbox import by_department, inbox_of
 from incidents.models import Incident, IncidentStatus
-from organization.models import User
+from organization.models import User, Ward
 from printing import sheets
 from printing.models import SheetLayout
 from records.contracts.yearly_contracts import contracts_of
@@ -46,6 +50,10 @@ pytestmark = pytest.mark.django_db
 ROLES = ["shuno-tanto", "shuno-kacho", "zeimu-tanto", "kokai-tanto", "shingikai", "kansa", "kanri"]
 # April 1, which is a Sunday too; March 31 at the end of a term; a New Year holiday; a leap day; ten years on.
 OTHER_DAYS = ["2029-04-01", "2028-03-31", "2027-01-02", "2028-02-29", "2036-06-15"]
+# What the homes of release 6a52bf1f list on its demo, loaded on that day. `gone` says why a task is no longer there.
+RELEASED_TASKS = Path(__file__).with_name("6a52bf1f-tasks.tsv")
+RECORDED_ON = date(2027, 1, 2)
+MOST_DAYS_LATE = 10  # the last working day before the longest closure
 
 
 @pytest.fixture(
@@ -78,12 +86,16 @@ def test_the_samples_live_on_the_day_of_loading_and_leave_the_real_papers_as_the
     assert outdated(today) == {}
     check_open_cases(today)
     check_the_past(today)
+    check_an_ordinary_morning(today)
+    if today == RECORDED_ON:
+        check_the_released_tasks(today)
     check_homes(today)
     check_report_and_public_pages(today)
     check_a_second_loading(today)
     case = DisclosureRequest.objects.get(status=RequestStatus.DECIDED, outcomes__notified_on=None)
     letter = draft_letter(case, about=subjects_of(case)[0].key, paper_day=today, actor=SYSTEM)
     assert "03-0000-0000" in str(words_of(letter))
+    assert words_of(letter)["issuer"] == "練馬区長　見本　太郎"
 
 
 def printed(proposals, today):
@@ -131,6 +143,40 @@ def check_the_past(today):
         assert page["late"]
         assert len({timezone.localdate(row.written_at) for row in by_people}) > 10
     assert len({row.actor for row in by_people}) > 10
+
+
+def tasks_on_home(user, today):
+    """A row for each single task, wherever the home puts it."""
+    for pile in inbox_of(user, today):
+        for row in pile.rows:
+            if row.folded:
+                for _, rows in by_department(user, today, row.source.code, folded=row):
+                    yield from rows
+            else:
+                yield row
+                yield from row.following
+
+
+def check_an_ordinary_morning(today):
+    assert [setting.title for setting in SETTINGS if setting.lacks().exists()] == []
+    # Only here are the papers loaded on another day than the samples, and what they leave open ages meanwhile.
+    papers_loaded_on = timezone.localdate(Ward.history.earliest().history_date)
+    for user in User.objects.all():
+        late = [row for row in tasks_on_home(user, today) if row.days < 0 and row.task.since != papers_loaded_on]
+        assert [row.task.title for row in late if row.days < -MOST_DAYS_LATE] == [], user
+        assert len(late) <= 3, (user, [row.task.title for row in late])
+
+
+def check_the_released_tasks(today):
+    listed = {
+        (user.username, row.source.code, row.task.title)
+        for user in User.objects.all()
+        for row in tasks_on_home(user, today)
+    }
+    with RELEASED_TASKS.open(encoding="utf-8") as file:
+        lines = list(csv.DictReader(file, delimiter="\t"))
+    released = {(line["account"], line["source"], line["title"]): line["gone"] for line in lines}
+    assert released.keys() - listed == {task for task, reason in released.items() if reason}
 
 
 def check_homes(today):

@@ -4,8 +4,12 @@ from functools import cache
 
 import pytest
 from django.test import Client
+from django.urls import reverse
 from lxml import html
 
+from common import municipality
+from history.writing import SYSTEM
+from organization.demo import DEMO_PASSWORD
 from organization.permissions import RULES
 from records.models import Paper
 from tests.e2e import pages
@@ -107,3 +111,18 @@ def test_another_departments_draft_does_not_exist_for_a_clerk():
     listed = clerk.get("/proposals/")
     assert texts(listed, "//table//a") != []
     assert not [link for link in texts(listed, "//a") if COLLECTION_TITLE in link]
+
+
+def test_only_the_demo_suggests_accounts_on_its_sign_in_page(client, settings):
+    municipality.current()
+    page = client.get(reverse("login")).text
+    suggested = html.fromstring(page).xpath("//tbody/tr/td[2]//text()")
+    assert suggested == ["kokai-tanto", "shuno-tanto", "shingikai", "kansa"]
+    assert DEMO_PASSWORD in page
+
+    settings.REFUSE_UNSAFE_START = True
+    assert DEMO_PASSWORD not in client.get(reverse("login")).text
+
+    settings.REFUSE_UNSAFE_START = False
+    person("kansa").store_as(SYSTEM, action="edit_organization", name="練馬　花子")
+    assert DEMO_PASSWORD not in client.get(reverse("login")).text

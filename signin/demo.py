@@ -1,0 +1,45 @@
+"""What the demo's sign-in page suggests to a visitor."""
+
+from typing import NamedTuple
+
+from django.conf import settings
+from django.db import DatabaseError
+
+from common import municipality
+from organization.demo import DEMO_PASSWORD
+from organization.models import User
+
+_WARD = "練馬区"
+
+
+class Suggestion(NamedTuple):
+    username: str
+    name: str
+    first_step: str
+
+
+class Tour(NamedTuple):
+    password: str
+    suggestions: tuple[Suggestion, ...]
+
+
+_SUGGESTIONS = (
+    Suggestion("kokai-tanto", "情報公開課 担当", "課から届いた外部委託の案件を審査する"),
+    Suggestion("shuno-tanto", "収納課 担当", "質問に答えて、外部委託の案件を作成する"),
+    Suggestion("shingikai", "審議会事務局", "次回の会議に案件を付議する"),
+    Suggestion("kansa", "監査事務局 担当", "変更履歴で、誰が何を変更したかを調べる"),
+)
+
+
+def demo_tour() -> Tour | None:
+    """Return None in production, and in any database that lacks one of the demo's four users."""
+    if getattr(settings, "REFUSE_UNSAFE_START", False) or municipality.last_read().name != _WARD:
+        return None
+    names = {suggestion.username: suggestion.name for suggestion in _SUGGESTIONS}
+    try:
+        stored = dict(User.objects.filter(username__in=names, is_active=True).values_list("username", "name"))
+    except DatabaseError:  # the page opens without the database
+        return None
+    if stored != names:
+        return None
+    return Tour(DEMO_PASSWORD, _SUGGESTIONS)

@@ -11,14 +11,15 @@ from administration.layouts.versions import listed
 from files.models import ExposureReview
 from organization.models import AccessChange, Role
 from printing.models import SheetLayout
-from web.tasks import Task, TaskSource, register
+from web.tasks import Priority, Task, TaskSource, register
 from web.tasks.arrivals import first_written, last_written, local_day
 
 
 @register
 class AccessChanges(TaskSource):
     code, title, order = "access_changes", "権限の変更", 140
-    verb, button, assumed_days = "権限の変更を承認する", "確認", 3
+    priority = Priority.REVIEW
+    verb, button, assumed_days = "権限の変更を承認する", "承認", 3
     actions, except_roles = ("approve_access_change",), [Role.AUDITOR]
     counted_in, list_url = "access_change_list", reverse_lazy("access_change_list")
     detail = "{row.actor_label}　{row.reason}"
@@ -37,7 +38,8 @@ class LayoutsToAdopt(TaskSource):
     """One task for all of them. Papers print with a default meanwhile."""
 
     code, title, order = "default_layouts", "初期値のままの様式", 205
-    verb, button, assumed_days = "様式の文言を確認して採用する", "確認", 90
+    priority = Priority.HOUSEKEEPING
+    verb, button, assumed_days = "様式の文言を確認して採用する", "文言を確認", 90
     actions, roles, counted_in = ("adopt_layout",), [Role.OFFICE], "layout_list"
     is_computed, announces_arrival = True, False
     queryset = SheetLayout.objects.filter(adopted_on=None)

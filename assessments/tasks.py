@@ -22,13 +22,14 @@ from organization.charge_holders import staffed
 from organization.models import Role
 from organization.permissions.assessments import ASSESSMENTS
 from web.steps import Step, awaited, current
-from web.tasks import Calendar, Due, Task, TaskSource, department_names, register
+from web.tasks import Calendar, Due, Priority, Task, TaskSource, department_names, register
 from web.tasks.arrivals import first_written, last_written, latest, local_day
 from web.tasks.keys import case_key_of
 from web.tasks.sources import WEEK
 from web.tasks.unattended import IN_ITS_PLACE
 
 _OF_THE_OFFICE = {"review_assessment", "submit_assessment", "publish_assessment"}
+_OWED_AT_ONCE = {PointKind.ASSESS, PointKind.CORRECT, PointKind.ACCIDENT, PointKind.END}
 
 
 @register
@@ -36,7 +37,7 @@ class Assessments(TaskSource):
     """What is under way, overdue, due soon or to be done now; the calendar has every day."""
 
     code, title, order = "assessments", "特定個人情報保護評価", 80
-    verb, button = "評価の手続を進める", "確認"
+    verb, button = "評価の手続を進める", "手続を確認"
     actions, roles = ("view_assessedwork",), [Role.CLERK, Role.HEAD, Role.OFFICE]
     counted_in, list_url = "assessed_work_list", reverse_lazy("assessed_work_list", query={"state": "pressing"})
     name = "{row.name}"
@@ -73,6 +74,8 @@ class Assessments(TaskSource):
         task = self.line(row.work, state=("accepted", str(point.kind.label)), day=day, since=_since(row))
         is_near = task.countdown is not None and task.countdown.days <= WEEK  # its days are the 規則's
         task = replace(task, case=case_key_of(row.work), concerns_head=is_near)
+        if is_near or point.kind in _OWED_AT_ONCE:
+            task = replace(task, priority=Priority.PROMPT)
         if step and step.button:
             task = replace(task, step_url=step.button.url, button=step.button.label)
         if step and point.kind == PointKind.STEP and step.code:
@@ -163,6 +166,7 @@ class WorksWithoutActivity(TaskSource):
     """An assessment does not stand for the 業務登録. One that was taken over from paper asks for none."""
 
     code, title, order = "unlinked_works", "業務登録のない評価対象の事務", 81
+    priority = Priority.HOUSEKEEPING
     verb, button, form = "業務を登録して事務に関連付ける", "関連付け", "edit_assessed_work"
     actions, roles, counted_in = ("edit_assessed_work",), [Role.CLERK, Role.HEAD], "assessed_work_list"
     detail = "未登録の業務は、先にホームの「個人情報を扱う業務を始める」から、ファイルとともに登録します。"

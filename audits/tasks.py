@@ -21,7 +21,7 @@ from common import fiscal_year
 from dispatches.models import Dispatch
 from organization.charge_holders import SECTION_STAFF, staffed
 from organization.models import Role
-from web.tasks import Calendar, Due, Task, TaskSource, department_names, register
+from web.tasks import Calendar, Due, Priority, Task, TaskSource, department_names, register
 
 
 @register
@@ -29,10 +29,10 @@ class Findings(TaskSource):
     """To be corrected, or to be confirmed as corrected; only the former has a deadline."""
 
     code, title, order = "audit_findings", "監査の指摘事項", 110
-    verb, button, assumed_days = "改善の報告を確認する", "確認", 14
+    verb, button, assumed_days = "改善の報告を確認する", "報告を確認", 14
     actions = ("report_improvement", "confirm_improvement")
     counted_in, list_url = "finding_list", reverse_lazy("finding_list")
-    detail, due = "{row.audit.name}{late}", "due_on"
+    detail, due = "{row.audit.name}", "due_on"
     calendar = Calendar("findings", title, 100, actions=("view_auditfinding",))
     related, can_return = ["audit__department__parent"], True
     queryset = AuditFinding.objects.followed_up()
@@ -42,7 +42,7 @@ class Findings(TaskSource):
             form = reverse("report_improvement", args=[row.pk])
             task = self.line(row, verb="指摘事項の改善を報告する", button="報告", step_url=form)
             return self.owed_by(row.audit.department_id, task, "指摘事項の改善を督促する")
-        return self.line(row, detail=row.audit.name, countdown=None)
+        return self.line(row, detail=row.audit.name, countdown=None, priority=Priority.REVIEW)
 
     def dates(self, row: AuditFinding) -> Iterator[Due]:
         if row.status == FindingStatus.OPEN:
@@ -129,7 +129,7 @@ class PaperDrafts(TaskSource):
     """From the 決裁依頼 on, it is the task of its dispatch."""
 
     code, title, order = "audit_papers", "作成中の監査の資料", 112
-    verb, button = "監査の資料を仕上げて発出する", "確認"
+    verb, button = "監査の資料を仕上げて発出する", "資料を作成"
     actions, counted_in = ("edit_audit_paper",), "audit_list"
 
     def rows(self) -> QuerySet:
@@ -145,7 +145,7 @@ class TrailFaults(TaskSource):
     """Office and administrator have them among the problems of the running system."""
 
     code, title, order = "trail_faults", "履歴の検証", 4
-    verb, button, assumed_days = "履歴の異常を調査する", "確認", 0
+    verb, button, assumed_days = "履歴の異常を調査する", "異常を調査", 0
     actions, roles, counted_in = ("view_trailcheck",), [Role.AUDITOR], "trail_check_list"
     queryset = TrailCheck.objects.filter(pk__in=TrailCheck.objects.values("pk")[:1], fault_count__gt=0)
 

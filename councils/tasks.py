@@ -59,15 +59,15 @@ from records.models import Proposal
 from records.sheets.regimes import CRITERIA_CLOSED
 from records.states import Status
 from records.tasks import Proposals, proposals_in
-from web.tasks import Calendar, Due, Task, TaskSource, register
+from web.tasks import Calendar, Due, Priority, Task, TaskSource, register
 from web.tasks.arrivals import first_of, first_written, last_of, last_written, local_day
 
 _QUARTER = timedelta(days=90)
 # What comes next for the minutes in each state, as verb, button and detail; "": they were not begun.
 _NEXT = {
-    "": ("会議要録を作成する", "編集", "会議要録を作成してください"),
-    MinutesStatus.DRAFT: ("会議要録を作成する", "編集", "発言を入力し、確認を依頼してください"),
-    MinutesStatus.CHECKING: ("会議要録を確定する", "確認", "内容を確認し、確定してください"),
+    "": ("会議要録を作成する", "作成", ""),
+    MinutesStatus.DRAFT: ("会議要録を作成する", "作成", "発言を入力し、確認を依頼してください"),
+    MinutesStatus.CHECKING: ("会議要録を確定する", "確定", "内容を確認し、確定してください"),
     MinutesStatus.SETTLED: ("会議要録を公開する", "公開", "公開してください"),
 }
 
@@ -365,7 +365,7 @@ class MinutesToWrite(Secretariats):
     """Meetings that are over and whose minutes are not out; those of a closed session are done once settled."""
 
     code, title, order = "minutes", "会議要録", 52
-    verb, button = "会議要録を作成する", "編集"
+    verb, button = "会議要録を作成する", "作成"
     actions, counted_in = ("begin_minutes",), "meeting_list"
     due = "held_on"
     related, page = ["body", "minutes"], "meeting_minutes"
@@ -392,6 +392,7 @@ class MinutesToReview(MinutesToWrite):
     """The task of the rest of the secretariat, else of the office. Whoever asked waits, unless there is nobody else."""
 
     code = "minutes_to_review"
+    priority = Priority.REVIEW
 
     def rows(self) -> QuerySet:
         return Meeting.objects.filter(minutes__status=MinutesStatus.CHECKING)
@@ -444,7 +445,7 @@ class MeetingsToCorrect(TaskSource):
     """Closed meetings whose outcomes or attendance were changed, until results, quorum and minutes fit again."""
 
     code, title, order = "meetings_to_correct", "訂正が必要な会議の記録", 49
-    verb, button, assumed_days = "会議の記録を訂正する", "確認", 7
+    verb, button, assumed_days = "会議の記録を訂正する", "記録を訂正", 7
     actions, counted_in = ("undo_outcome",), "meeting_list"
     is_computed = True
 
@@ -475,6 +476,7 @@ class ProposalsToAccept(Proposals):
     """A proposal has no term of its own: it is due with the first papers of a meeting after its arrival."""
 
     code, title, order = "to_accept", "審査待ちの案件", 64
+    priority = Priority.REVIEW
     verb, button, form, assumed_days = "案件を審査する", "審査", "accept_proposal", 14
     actions, list_url = ("accept_proposal",), proposals_in(Status.SUBMITTED)
     can_return = True
@@ -513,9 +515,9 @@ class FollowUps(TaskSource):
 @register
 class WatchedFollowUps(TaskSource):
     code, title, order = "watched_follow_ups", "所管課の回答待ちの要対応事項", 54
-    late_verb, late_button = "要対応事項の回答を督促する", "確認"
+    late_verb, late_button = "要対応事項の回答を督促する", "状況を確認"
     actions, roles, counted_in = ("edit_followup",), [Role.SECRETARIAT], None
-    name, detail, due, related = "{row.task}", "{row.department.name}{late}", "due_on", ["department"]
+    name, detail, due, related = "{row.task}", "{row.department.name}", "due_on", ["department"]
     queryset = FollowUp.objects.filter(status=FollowUpStatus.OPEN, department__isnull=False)
 
     def own_rows(self) -> QuerySet:
@@ -597,6 +599,7 @@ class AmendmentsToFile(TaskSource):
     """法第167条 asks it of the ordinances on personal data, not of a 規則 or of other ordinances."""
 
     code, title, order = "amendments_to_file", "届出をしていない条例改正", 57
+    priority = Priority.PROMPT
     verb, button, form, assumed_days = "条例を個人情報保護委員会に届け出る", "届出", "file_amendment", 14
     actions, counted_in = ("file_amendment",), "amendment_list"
     due, counts_down = "enacted_on", False

@@ -45,7 +45,7 @@ from dispatches.models import Approval, Dispatch, Status
 from organization import rules
 from organization.permissions.disclosures import DISCLOSURES
 from web.steps import Step, awaited, current
-from web.tasks import Calendar, Due, Task, TaskSource, register
+from web.tasks import Calendar, Due, Priority, Task, TaskSource, register
 from web.tasks.arrivals import last_of, latest
 from web.tasks.keys import paper_key
 from web.tasks.sources import WEEK
@@ -133,7 +133,8 @@ class RequestsToDecide(OnOfficeDays):
     code, title, order = "requests", "処理中の開示等請求", 20
     actions = ("notify_outcome",)
     counted_in, list_url = "request_list", reverse_lazy("request_list", query={"status": RequestStatus.OPEN})
-    due, button, is_legal = "due_on", "対応", True
+    due, is_legal = "due_on", True
+    head_action = "view_disclosurerequest"
     calendar = Calendar("requests", "開示等請求の決定", 20)
     related, assumed_days, memo = ["requester_kind"], WEEK, code
     ordering = [F("due_on").asc(nulls_last=True), "-fiscal_year", "-serial"]
@@ -194,7 +195,7 @@ class LapsedCorrections(TaskSource):
     """The decision's deadline stands still during a 補正, so nothing else says that the requester's day has passed."""
 
     code, title, order = "lapsed_corrections", "補正の期限を過ぎた開示等請求", 21
-    verb, button = "補正されない請求に対応する", "対応"
+    verb, button = "補正されない請求に対応する", "補正を確認"
     actions, counted_in = ("settle_request_correction",), "request_list"
     name, detail = "{row.case}", "補正の完了の登録、期限の変更または決定を行ってください。"
     due, related = "due_on", ["case"]
@@ -216,7 +217,7 @@ class RequestsToFinish(TaskSource):
     """From the decision to the closing. A paper under way and an appeal have tasks of their own."""
 
     code, title, order = "requests_to_finish", "決定後の開示等請求", 22
-    actions, counted_in, button, memo = ("close_request",), "request_list", "対応", code
+    actions, counted_in, memo = ("close_request",), "request_list", code
     assumed_days = WEEK
     ordering = ["status", "fiscal_year", "serial"]  # withdrawals last
     has_further_steps = True
@@ -262,7 +263,8 @@ class RequestsToFinish(TaskSource):
             return _as_wait(self.line(row, since=since, detail=step.note), step.wait, self.day)
         if step:
             button = "送付を登録" if step.code == StepCode.SEND else self.button
-            return self.line(row, verb=verb_of(step.code, step.name), since=since, button=button)
+            priority = None if step.code == StepCode.CLOSE else Priority.PROMPT  # the requester is waiting
+            return self.line(row, verb=verb_of(step.code, step.name), since=since, button=button, priority=priority)
         for lapsed in steps:
             if lapsed.is_open and isinstance(lapsed.wait, RequestWait):
                 return _as_wait(self.line(row, since=since), lapsed.wait, self.day)
@@ -293,7 +295,8 @@ class RequestsToErase(TaskSource):
 @register
 class CopiesToCheck(TaskSource):
     code, title, order = "copies", "確認待ちの写し", 22
-    verb, button = "墨塗りした写しを確認する", "確認"
+    priority = Priority.REVIEW
+    verb, button = "墨塗りした写しを確認する", "写しを確認"
     actions = ("approve_copy",)
     counted_in, case_field, is_computed = "request_list", "case", True
     assumed_days, related = 7, ["case__key", "outcome"]
@@ -317,7 +320,7 @@ class ReferralsToAnswer(OnOfficeDays):
     actions = ("answer_referral",)
     counted_in, list_url = "referral_list", reverse_lazy("referral_list")
     name = "{row.case}"
-    detail = "{row.department.name}　対象文書の有無と意見を回答してください。{late}"
+    detail = "{row.department.name}への照会"
     due = "due_on"
     calendar = Calendar("referrals", "開示等請求の照会", 70)
     related, can_return = ["case", "department__parent"], True
@@ -328,7 +331,8 @@ class ReferralsToAnswer(OnOfficeDays):
         state = ("returned", "差戻し") if row.return_reason else ("submitted", "回答待ち")
         deadline = row.case.due_on
         is_near = deadline is not None and self.countdown(deadline).days <= WEEK
-        return self.line(row, state=state, concerns_head=is_near)
+        priority = Priority.PROMPT if is_near else None
+        return self.line(row, state=state, concerns_head=is_near, priority=priority)
 
 
 register(RemediesToRecord)

@@ -11,7 +11,7 @@ from dispatches.bundles import FOLLOWS_LEAD
 from dispatches.models import HAS_LAPSED, IN_FORCE, LAPSED, Approval, ApprovalPolicy, Dispatch, Status
 from dispatches.register import marks_of
 from organization.models import Role
-from web.tasks import Task, TaskSource, register
+from web.tasks import Priority, Task, TaskSource, register
 from web.tasks.keys import case_key, paper_key
 
 _VERBS = {
@@ -46,6 +46,7 @@ class Dispatches(TaskSource):
 @register
 class PapersToApprove(Dispatches):
     code, title, order = "papers_to_approve", "決裁待ちの書類", 5
+    priority = Priority.REVIEW
     verb, button = "書類を決裁する", "決裁"
     actions, related = ("approve_dispatch",), ["requested_by"]
     queryset = Dispatch.objects.to_approve().exclude(FOLLOWS_LEAD)

@@ -8,7 +8,7 @@ from common import fiscal_year
 from disposal.models import Disposal, DisposalItem, DisposalStatus, KindRetention
 from organization.charge_holders import SECTION_STAFF
 from organization.models import Ward
-from web.tasks import Calendar, Task, TaskSource, register
+from web.tasks import Calendar, Priority, Task, TaskSource, register
 from web.tasks.arrivals import latest
 
 _CALENDAR = Calendar("disposal", "廃棄予定の文書の確認", 150)
@@ -42,9 +42,9 @@ class PartsToConfirm(TaskSource):
     """One task for each department, however many documents it has."""
 
     code, title, order = "disposal_parts", "廃棄予定の文書の確認", 161
-    verb, button, form = "廃棄予定の文書を確認する", "確認", "confirm_disposal"
+    verb, button, form = "廃棄予定の文書を確認する", "文書を確認", "confirm_disposal"
     actions, roles, counted_in = ("confirm_disposal",), SECTION_STAFF, "disposal_list"
-    name, detail = "{row.disposal}", "{row.department.name}{late}"
+    name, detail = "{row.disposal}", "{row.department.name}"
     due, calendar, related = "disposal__due_on", _CALENDAR, ["disposal", "department__parent"]
     queryset = DisposalItem.objects.unconfirmed().first_of_each_part()
 
@@ -59,9 +59,9 @@ class PartsToConfirm(TaskSource):
 @register
 class ListsUnderWay(TaskSource):
     code, title, order = "disposals_under_way", "所管課が確認中の廃棄予定一覧", 162
-    late_verb, late_button = "廃棄予定の文書の確認を督促する", "確認"
+    late_verb, late_button = "廃棄予定の文書の確認を督促する", "状況を確認"
     actions, counted_in = ("move_disposal_due", "decide_disposal"), None
-    detail, due = "未確認の課があります。{late}", "due_on"
+    detail, due = "未確認の課があります。", "due_on"
     queryset = Disposal.objects.filter(_UNCONFIRMED).exclude(due_on=None)
 
     def task(self, row: Disposal) -> Task:
@@ -84,6 +84,7 @@ class ListsWithoutDue(TaskSource):
 @register
 class ListsToDecide(TaskSource):
     code, title, order = "disposals_to_decide", "廃棄の決定", 163
+    priority = Priority.REVIEW
     verb, button, form = "廃棄を決定する", "決定", "decide_disposal"
     actions, counted_in = ("decide_disposal",), "disposal_list"
     arose = Coalesce("due_on", "drawn_up_on")

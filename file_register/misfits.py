@@ -44,6 +44,7 @@ class FileRule(Rule):
 
     noun, model, case_field = "個人情報ファイル", PersonalFileVersion, "file"
     related = ["department__parent"]
+    is_legal_duty = True
 
     def pages(self) -> Mapping[Any, str]:
         return {PersonalFile: "file"}

@@ -17,7 +17,7 @@ from file_register.publication import Outcome
 from organization import modules, rules
 from organization.models import Role
 from registry.copies.queries import taken_care_of
-from web.tasks import Drafts, Task, TaskSource, register
+from web.tasks import Drafts, Priority, Task, TaskSource, register
 from web.tasks.sources import RETURNED_FIRST
 
 Owed = tuple[PersonalFileVersion, Duty]
@@ -40,6 +40,7 @@ class FileDuties(Files):
     """Those that the user can do."""
 
     code, title, order = "file_duties", "個人情報ファイル", 90
+    priority = Priority.PROMPT
     verb, button, assumed_days = "ファイル簿を更新する", "確認", 7
     actions = ("revise_personal_file",)
     is_computed, memo = True, code
@@ -61,7 +62,7 @@ class FileDuties(Files):
 
     def task(self, row: Owed) -> Task:
         version, duty = row
-        detail = f"{version.department.full_name}　{duty.words}"
+        detail = f"{version.department.name}　{duty.words}"
         label, pk = duty.kind.label, version.pk if duty.kind == DutyKind.RENAME else version.file_id
         step = {"verb": f"ファイル簿の{label}を行う", "button": label, "step_url": reverse(duty.kind.value, args=[pk])}
         since = arose_on(version, duty.kind, self.day)
@@ -73,7 +74,7 @@ class FileDutiesOfTheOffice(FileDuties):
     """For a department, those of its files that wait for the office."""
 
     code, order, except_roles = "files_at_the_office", 91, [Role.OFFICE]
-    counted_in, button, list_url = None, "開く", ""
+    counted_in, list_url = None, ""
 
     def is_pressing(self, item: Owed) -> bool:
         return not super().is_pressing(item)
@@ -90,6 +91,7 @@ class FilesToCount(Files):
     """Without a number of persons, nobody knows whether a file must be published."""
 
     code, title, order = "uncounted_files", "本人の数が不明の個人情報ファイル", 91
+    priority = Priority.HOUSEKEEPING
     verb, button = "本人の数を入力する", "人数を入力"
     actions, memo, ordering = ("count_personal_file",), code, ["pk"]
     list_url = reverse_lazy("personal_file_list", query={"f.掲載の要否": Outcome.UNDECIDED.label})
@@ -108,6 +110,7 @@ class FilesWithoutActivity(Files):
     """No 業務登録票 tells of them."""
 
     code, title, order = "unlinked_files", "業務のない個人情報ファイル", 91
+    priority = Priority.HOUSEKEEPING
     verb, button, form = "ファイルを業務に関連付ける", "関連付け", "link_file_activity"
     actions = ("link_file_activity",)
 
@@ -131,7 +134,8 @@ class FiledFiles(Files):
 @register
 class FilesToApprove(FiledFiles):
     code, title, order = "files_to_approve", "承認待ちの個人情報ファイル", 92
-    verb, button, form, assumed_days = "ファイルを承認する", "確認", "approve_personal_file", 7
+    priority = Priority.REVIEW
+    verb, button, form, assumed_days = "ファイルを承認する", "承認", "approve_personal_file", 7
     actions, can_return, end_verb = ("approve_personal_file",), True, "ファイルの廃止を承認する"
     list_url = reverse_lazy("personal_file_list", query={"state": FileStatus.AWAITING_HEAD})
 
@@ -139,6 +143,7 @@ class FilesToApprove(FiledFiles):
 @register
 class FilesToRegister(FiledFiles):
     code, title, order = "files_to_register", "審査待ちの個人情報ファイル", 92
+    priority = Priority.REVIEW
     verb, button, form, assumed_days = "ファイルを審査する", "審査", "register_personal_file", 14
     actions, can_return, end_verb = ("register_personal_file",), True, "ファイルの廃止を審査する"
     list_url = reverse_lazy("personal_file_list", query={"state": FileStatus.SUBMITTED})

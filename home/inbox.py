@@ -9,11 +9,12 @@ from typing import NamedTuple
 from common import municipality
 from history.memo import Memo
 from home.worklist import heads
-from home.worklist.piles import ROWS, Batch, Pile, pile_of
-from home.worklist.rows import Row, row_for, urgency
+from home.worklist.piles import ROWS, Batch, Pile, by_week, pile_of
+from home.worklist.rows import Row, Tier, row_for, urgency
 from organization import rules
 from organization.models import User
-from web.tasks import TaskSource, queries
+from web.tasks import Priority, TaskSource, queries
+from web.tasks.registry import sources_for
 from web.tasks.sources import MANY, USERS_A_DAY
 
 LEAST_READ = 10  # of one source, so that a long one hides no other
@@ -26,26 +27,28 @@ class Inbox(NamedTuple):
     awaited: Pile
 
     def counts(self) -> dict[str, int]:
-        """Return how many cases wait: in all as "home", and by their list."""
+        """Return how many cases wait: this week's as "home", and all by their list."""
         counts: Counter[str | None] = Counter()
         for row in self.own.rows:
             counts[row.source.counted_in] += row.size
         for source, count in self.own.rest.items():
             counts[source.counted_in] += count
-        return {page: count for page, count in counts.items() if page} | {"home": self.own.total}
+        return {page: count for page, count in counts.items() if page} | {"home": self.own.current.total}
 
 
 class _Reading(NamedTuple):
-    own: Batch
+    own: list[Batch]
     awaited: Batch
 
 
 _MEMOS: dict[str, Memo[list[_Reading]]] = defaultdict(lambda: Memo(ignoring=queries.IGNORED_TABLES, room=USERS_A_DAY))
 
 
-def inbox_of(user: User, day: date, room: int = ROWS) -> Inbox:
-    """With at most `room` rows in each pile. A module's sources are read again only after a write to their tables."""
-    sources = queries.offered(user, day)
+def inbox_of(user: User, day: date, room: int = ROWS, trail: dict[int, object] | None = None) -> Inbox:
+    """A module's sources are read again only after a write to their tables. `trail`: as for `Memo.get`."""
+    sources = _sources(user, day)
+    if sources and trail is not None:
+        sources[0].shared("trail", lambda: trail)
     whose = user.pk, frozenset(user.writer_ids_today), rules.reach(user)
     readings: list[_Reading] = []
     for module, group in queries.open_by_module(source for source in sources if not source.is_live).items():
@@ -55,8 +58,20 @@ def inbox_of(user: User, day: date, room: int = ROWS) -> Inbox:
     return _arranged(readings, room)
 
 
+def _sources(user: User, day: date) -> list[TaskSource]:
+    sources = []
+    for source in sources_for(user, day):
+        if not source.is_on():
+            continue
+        if source.is_offered():
+            sources.append(source)
+        elif watched := heads.watched_by_office_head(source):
+            sources.append(watched)
+    return sources
+
+
 def _arranged(readings: Sequence[_Reading], room: int) -> Inbox:
-    own = pile_of([reading.own for reading in readings], room)
+    own = pile_of([batch for reading in readings for batch in reading.own], room)
     awaited = pile_of([reading.awaited for reading in readings], room)
     return Inbox(own, awaited)
 
@@ -75,11 +90,13 @@ def _limit(found: queries.Found, room: int, share: int) -> int:
         return found.total
     if not source.counted_in:
         return room * LEAST_READ // ROWS
-    return room if source.is_legal else share
+    return room if source.is_legal or source.priority is Priority.PROMPT else share
 
 
 def _reading(found: queries.Found, limit: int) -> _Reading:
     source = found.source
+    if heads.is_watched(source):
+        return _watched_reading(found, limit)
     is_left_to_staff = heads.is_left_to_staff(source)
     if is_left_to_staff and source.counted_in:  # any of them may be late
         limit = found.total
@@ -93,8 +110,17 @@ def _reading(found: queries.Found, limit: int) -> _Reading:
     awaited = Batch(source, [row for row in rows if row.task.is_awaited])
     unread = range(len(rows), found.total)
     if source.counted_in:
-        return _Reading(own._replace(unread=unread), awaited)
-    return _Reading(own, awaited._replace(unread=unread))
+        return _Reading(by_week(own._replace(unread=unread)), awaited)
+    return _Reading(by_week(own), awaited._replace(unread=unread))
+
+
+def _watched_reading(found: queries.Found, limit: int) -> _Reading:
+    """Only the legal deadlines that are late or near."""
+    source = found.source
+    rows = (row_for(source, task, rank) for rank, task in enumerate(found.read(limit)))
+    near = [heads.as_seen_by_office_head(row) for row in rows if row.tier is Tier.LEGAL and not row.task.is_awaited]
+    unread = range(limit, found.total) if len(near) == limit else ()
+    return _Reading([Batch(source, near, unread)], Batch(source, []))
 
 
 def folded_row(inbox: Inbox, code: str, key: str) -> Row | None:

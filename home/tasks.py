@@ -6,13 +6,14 @@ from django.db.models import QuerySet
 
 from home.first_run.open_settings import Setting, open_settings
 from organization.models import Ward
-from web.tasks import Task, TaskSource, register
+from web.tasks import Priority, Task, TaskSource, register
 from web.tasks.sources import MANY
 
 
 @register
 class SettingsToConfirm(TaskSource):
     code, title, order = "open_settings", "未確認", 210
+    priority = Priority.PROMPT
     verb, button, is_computed = "未確認の設定を確認する", "設定", True
     actions = ("edit_reference", "create_body")
     counted_in = "first_steps"

@@ -8,6 +8,7 @@ from web.menu import in_menu
 
 urlpatterns = [
     path("", views.home, name="home"),
+    path("welcome/dismiss/", views.dismiss_welcome, name="dismiss_welcome"),
     path("menu-counts/", views.menu_counts, name="menu_counts"),
     path("date-echo/", views.date_echo, name="date_echo"),
     path("trail-state/", views.FormerPanel.as_view(pattern_name="trail_check_list"), name="trail_state"),

@@ -1,20 +1,22 @@
 """The home (ホーム), and what every page fetches: the menu's count and the reading of a date."""
 
 from django.http import HttpRequest, HttpResponse, JsonResponse
-from django.shortcuts import render
+from django.shortcuts import redirect, render
 from django.utils import timezone
-from django.views.decorators.http import require_GET
+from django.views.decorators.http import require_GET, require_POST
 from django.views.generic import RedirectView
 
 from common.fields import PartialDateFormField
 from common.values.dates import Side
-from home import shortcuts
+from home import services, shortcuts
 from home.first_run.services import ACTION, is_started
 from home.inbox import by_department, folded_row, inbox_of
+from home.panels import panels_of
 from home.worklist.piles import ROWS
-from home.worklist.rows import sections
+from home.worklist.week import folds, sections
 from organization import rules
 from organization.http import SignedInRequest
+from organization.models import Role
 from web.menu_counts import remember
 
 LONG = 500  # rows after さらに表示
@@ -30,15 +32,21 @@ def home(request: SignedInRequest) -> HttpResponse:
             folded = folded_row(inbox_of(user, today, room), code, key)
         groups = by_department(user, today, code, request.GET.get("department", ""), folded)
         return render(request, "home/tasks.html", {"groups": groups, "total": sum(len(rows) for _, rows in groups)})
-    inbox = inbox_of(user, today, room)
-    remember(request, inbox.own.total, inbox.own.urls)
+    trail: dict[int, object] = {}
+    inbox = inbox_of(user, today, room, trail)
+    current = inbox.own.current
+    remember(request, current.total, current.urls)
     # A ward that works needs no guide, and no query for it. A new one has only its first backup waiting.
     is_at_work = inbox.awaited.rows or any(not row.source.is_live for row in inbox.own.rows)
     context = {
+        "purpose": shortcuts.purpose(),
         "inbox": inbox,
-        "sections": sections(inbox.own.rows, today),
+        "sections": sections(current.rows, today),
+        "folds": folds(inbox.own),
+        "panels": panels_of(user, today, trail),
         "more_url": "" if is_long else "?more=1",
-        "buttons": shortcuts.buttons(user, today),
+        "buttons": shortcuts.buttons(user),
+        "starts_first": Role.CLERK in user.roles_today,
         "starts": shortcuts.starts(user),
         "lookups": shortcuts.lookups(user),
         "first_steps": not is_at_work and rules.may(user, ACTION) and not is_started(),
@@ -46,11 +54,17 @@ def home(request: SignedInRequest) -> HttpResponse:
     return render(request, "home/home.html", context)
 
 
+@require_POST
+def dismiss_welcome(request: SignedInRequest) -> HttpResponse:
+    services.dismiss_welcome(actor=request.user)
+    return redirect("home")
+
+
 @require_GET
 def menu_counts(request: SignedInRequest) -> HttpResponse:
     """The menu's count, for a page that has no recent one (static/js/counts.js)."""
     inbox = inbox_of(request.user, timezone.localdate())
-    remember(request, inbox.own.total, inbox.own.urls)
+    remember(request, inbox.own.current.total, inbox.own.current.urls)
     return JsonResponse(inbox.counts())
 
 

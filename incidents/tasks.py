@@ -41,7 +41,7 @@ from incidents.models import (
 from incidents.plain.conditions import looks_plain
 from incidents.publication.publishing import overtaken, periods, policy_on, suggestion, unpublished
 from organization.models import Role
-from web.tasks import Calendar, Due, Task, TaskSource, department_names, register
+from web.tasks import Calendar, Due, Priority, Task, TaskSource, department_names, register
 from web.tasks.arrivals import first_of, first_written, last_written, latest
 from web.tasks.keys import case_key_of
 
@@ -59,7 +59,7 @@ def _duties(source: TaskSource, cases: list[Incident]) -> dict[Incident, Duties]
 
 
 class Incidents(TaskSource):
-    counted_in, related, button, assumed_days = "incident_list", ["department__parent"], "確認", 0
+    counted_in, related, button, assumed_days = "incident_list", ["department__parent"], "報告を確認", 0
     queryset = Incident.objects.unfinished()
 
     def task(self, row: Incident) -> Task:
@@ -73,7 +73,8 @@ class ReportsOwed(TaskSource):
     code = "incident_clocks"
     title = "判定・報告・通知が必要な事故"
     order = 10
-    button, is_legal, assumed_days = "対応", True, 0
+    is_legal, assumed_days = True, 0
+    head_action = "view_incident"
     actions, roles = ("answer_duties", "reopen_incident", "draft_statement"), [Role.OFFICE]
     counted_in, list_url = "incident_list", reverse_lazy("incident_list", query={"todo": TO_REPORT})
     calendar = Calendar("incidents", "事故の報告", 10)
@@ -131,17 +132,19 @@ def _step(case: Incident, duties: Duties) -> dict[str, str]:
     if case.status == IncidentStatus.REPORTED:
         return _acceptance(case, duties)
     if not duties.is_known or duties.lacks_the_day:
-        return {"verb": "発覚日を入力して対応する"}
+        return {"verb": "発覚日を入力して対応する", "button": "発覚日を入力"}
     if any(deadline.kind == StatementKind.PROMPT for deadline in duties.running):
         if needs_review(duties):  # new answers would void the paper
-            return {"verb": "再判定して速報を提出する"}
+            return {"verb": "再判定して速報を提出する", "button": "再判定"}
         return {"verb": "速報を提出する"}  # one head that applies is enough, so the others can wait
     can_go_on = wait_for_facts(duties) and (duties.running or duties.lacks_guideline_report)
     if (duties.undecided or duties.strays) and not can_go_on:
         form = "" if case.status == IncidentStatus.CLOSED else judgement_url(case, duties)
         return {"verb": "報告の要否を判定する", "button": "判定", "step_url": form}
     is_reported = not (duties.running or duties.follow_ups or duties.lacks_guideline_report)
-    return {"verb": "本人に通知する" if is_reported and duties.notice.is_open else "個人情報保護委員会に報告する"}
+    if is_reported and duties.notice.is_open:
+        return {"verb": "本人に通知する"}
+    return {"verb": "個人情報保護委員会に報告する", "button": "委員会に報告"}
 
 
 def _owed_words(duties: Duties) -> list[str]:
@@ -161,7 +164,8 @@ def _owed_words(duties: Duties) -> list[str]:
 @register
 class IncidentsToAccept(Incidents):
     code, title, order = "incidents_to_accept", "受付待ちの事故", 11
-    verb, button = "事故の報告を受け付ける", "確認"
+    priority = Priority.REVIEW
+    verb, button = "事故の報告を受け付ける", "報告を確認"
     actions = ("accept_incident",)
     list_url = reverse_lazy("incident_list", query={"status": IncidentStatus.REPORTED})
     has_further_steps = True
@@ -196,7 +200,7 @@ class OwnIncidents(Incidents):
         if row.status == IncidentStatus.REPORTED and row.cause and looks_plain(row, _duties(self, [row])[row]):
             return replace(task, is_awaited=True)
         if not row.has_events and row.may_be_reportable:
-            return replace(task, step_url=reverse("edit_timeline", args=[row.pk]))
+            return replace(task, step_url=reverse("edit_timeline", args=[row.pk]), priority=Priority.PROMPT)
         if not row.has_measures:
             return replace(task, verb="再発防止策を入力する", step_url=reverse("edit_measures", args=[row.pk]))
         return replace(task, is_awaited=True)
@@ -205,7 +209,7 @@ class OwnIncidents(Incidents):
 @register
 class IncidentsToClose(Incidents):
     code, title, order = "incidents_to_close", "終了していない事故", 16
-    verb, button, assumed_days = "事故の対応を進めて終了する", "対応", 30
+    verb, button, assumed_days = "事故の対応を進めて終了する", "終了へ進む", 30
     actions, list_url = ("close_incident",), reverse_lazy("incident_list", query={"status": IncidentStatus.OPEN})
     is_last_step = True
     has_further_steps = True
@@ -216,6 +220,7 @@ class DraftsLeft(Incidents):
     """Incidents that were closed or cancelled within the last year, and still have the draft of a paper."""
 
     code, title, order = "incident_drafts_left", "下書きが残る終了した事故", 17
+    priority = Priority.HOUSEKEEPING
     verb, button, form, assumed_days = "対応を再開して下書きを処理する", "再開", "reopen_incident", 30
     actions, announces_arrival = ("reopen_incident", "drop_statement"), False
     arose = "ended_on"
@@ -236,21 +241,23 @@ class MeasuresToDo(TaskSource):
     code, title, order = "measures", "未完了の再発防止策", 102
     verb, button, form = "再発防止策を実施して報告する", "報告", "report_measure"
     actions, counted_in = ("report_measure",), "incident_list"
-    detail, due = "事故{row.incident.receipt_number}{late}", "due_on"
+    detail, due = "事故{row.incident.receipt_number}", "due_on"
     calendar, related = Calendar("measures", "再発防止策", 91), ["department__parent", "incident__department__parent"]
     queryset = Measure.objects.promised()
     case_field = "incident"
 
     def task(self, row: Measure) -> Task:
         verb = "本人への通知に代わる措置を実施して報告する" if row.is_substitute else ""
-        task = self.line(row, verb=verb, state=("accepted", "未完了"))
+        priority = Priority.PROMPT if row.is_substitute else None
+        task = self.line(row, verb=verb, state=("accepted", "未完了"), priority=priority)
         return self.owed_by(row.owner.pk if row.owner else None, task, "措置の実施を督促する")
 
 
 @register
 class ReportsToComplete(TaskSource):
     code, title, order = "open_reports", "追完が必要な確報", 13
-    verb, button = "確報で不明とした項目を追完する", "確認"
+    priority = Priority.PROMPT
+    verb, button = "確報で不明とした項目を追完する", "追完"
     actions, counted_in = ("reopen_incident", "draft_statement"), "incident_list"
     calendar, calendar_name, ordering = ReportsOwed.calendar, "確報の追完：{name}", ["follow_up_on", "pk"]
 
@@ -377,8 +384,9 @@ class UpdatesOwed(TaskSource):
     code = "incident_updates"
     title = "伝えた内容と異なる事故"
     order = 15
+    priority = Priority.PROMPT
     verb = "変わった内容を改めて伝える"
-    button = "確認"
+    button = "変更を確認"
     assumed_days = 0
     actions = ("waive_update",)
     counted_in = "incident_list"
@@ -414,6 +422,7 @@ class NewFactsToReview(Incidents):
     code = "new_facts"
     title = "所管課から追加の報告がある事故"
     order = 11
+    priority = Priority.REVIEW
     verb = "所管課からの追加の報告を確認する"
     form = "review_new_facts"
     actions = ("review_new_facts",)
@@ -427,7 +436,7 @@ class OutdatedTables(TaskSource):
     """Settled by correcting the table."""
 
     code, title, order = "yearly_tables", "現在の記録と異なる年度別一覧", 123
-    verb, button = "公表した一覧を訂正する", "確認"
+    verb, button = "公表した一覧を訂正する", "一覧を訂正"
     actions, counted_in = ("edit_yearly_table",), "incident_list"
     is_computed, memo = True, code
 
@@ -470,7 +479,7 @@ class SpreadsToAnswer(TaskSource):
     verb, button, form = "同様の事故の有無を回答する", "回答", "answer_spread"
     actions = ("answer_spread",)
     counted_in, list_url = "spread_answer_list", reverse_lazy("spread_answer_list")
-    name, detail = "{row.spread.title}", "{row.name}{late}"
+    name, detail = "{row.spread.title}", "{row.name}"
     due = "spread__due_on"
     calendar, related = _SPREADS, ["spread", "department__parent"]
     queryset = SpreadAnswer.objects.waiting()
@@ -485,7 +494,7 @@ class SpreadsUnderWay(TaskSource):
     late_verb, late_button = "横展開の回答を督促する", "督促"
     actions = ("close_spread",)
     counted_in, list_url = None, reverse_lazy("spread_list", query={"status": SpreadStatus.OPEN})
-    name, detail, calendar_name = "{row.title}", "未回答 {row.waiting}／{row.asked}件{late}", "{name}の締切り"
+    name, detail, calendar_name = "{row.title}", "未回答 {row.waiting}／{row.asked}件", "{name}の締切り"
     due, calendar = "due_on", _SPREADS
     queryset = Spread.objects.filter(status=SpreadStatus.OPEN)
     case_field = "incident"

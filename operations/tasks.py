@@ -11,7 +11,7 @@ from incidents.models import IncidentKind
 from operations.health import notifications
 from operations.health.problems import Problem, problems
 from organization.models import Role, User
-from web.tasks import Task, TaskSource, register
+from web.tasks import Priority, Task, TaskSource, register
 
 
 @register
@@ -60,6 +60,7 @@ class MastersToReview(TaskSource):
 @register
 class AttackKinds(MastersToReview):
     code, master, name = "attack_kinds", "incident-kinds", "事故の種別「{row.name}」"
+    priority = Priority.HOUSEKEEPING
     detail = "「不正アクセス等」に設定するまで、運用状況の表6に数えます。該当しないときは、名称を改めます。"
     queryset = IncidentKind.objects.filter(
         Q(name__contains="不正アクセス") | Q(name__contains="ランサム"), is_attack=False
@@ -71,6 +72,7 @@ class ItemsWithoutRegister(MastersToReview):
     """A standard item that the office had edited before its register existed (`audits.services.items`)."""
 
     code, master, name = "items_without_register", "audit-items", "監査項目{row.mark}"
+    priority = Priority.HOUSEKEEPING
     detail = "「事前点検の台帳」を選択するまで、この項目は事前点検の対象になりません。"
     queryset = AuditItem.objects.exclude(pk__in=AuditItem.history.exclude(register="").values("id"))
 

@@ -22,7 +22,7 @@ from reports.corrections import corrections
 from reports.models import AnnualReport, Erratum
 from reports.provenance import Declarations
 from reports.rechecks import ISSUED_REPORTS
-from web.tasks import Task, TaskSource, register
+from web.tasks import Priority, Task, TaskSource, register
 from web.tasks.arrivals import local_day
 
 
@@ -31,7 +31,7 @@ class ReportsToPublish(TaskSource):
     """A municipality that has a policy has chosen, and may publish elsewhere; only one without is asked."""
 
     code, title, order = "reports_to_publish", "未公表の運用状況", 123
-    verb, button, assumed_days = "運用状況を公表する", "確認", 7
+    verb, button, assumed_days = "運用状況を公表する", "公表", 7
     actions, roles, counted_in = ("publish_reports",), [Role.OFFICE], "annual_report"
     due, counts_down = "issued_on", False
 
@@ -51,7 +51,7 @@ class ReportsToCorrect(TaskSource):
     """Each public report of which the registers say something else. Each doubtful year costs a whole count."""
 
     code, title, order = "reports_to_correct", "現在の記録と異なる運用状況", 124
-    verb, button = "運用状況の正誤表を掲載する", "確認"
+    verb, button = "運用状況の正誤表を掲載する", "正誤表を掲載"
     actions, counted_in = ("publish_errata",), "annual_report"
     is_computed, memo = True, code
     detail = "発行した後に、台帳の内容が変わりました。"
@@ -103,6 +103,7 @@ class SiteToUpdate(_SiteTask):
     """One task for all that differs. It is registered twice, and only one of the two has it."""
 
     code, title, order = "site_update", "公表サイトの更新", 8
+    priority = Priority.PROMPT
     verb, button, assumed_days = "公表サイトを更新する", "更新", 7
     actions = ("record_site_upload",)
 

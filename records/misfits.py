@@ -360,6 +360,7 @@ class UnlistedRecipients(RecordRule):
     """A repeated provision whose recipient none of its activity's files names; it does not say which file it uses."""
 
     code, label, audited_in = "recipient", "提供先の記載なし", "provisions"
+    is_legal_duty = True
 
     def may_apply(self, row: RecordVersion, day: date) -> bool:
         return row.valid_from is None or lasts(row, day)

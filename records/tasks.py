@@ -33,7 +33,7 @@ from records.sheets.kinds import KINDS, OUTSOURCING, RecordKind
 from records.states import UNDECIDED, Status
 from records.surveys.surveys import unasked_count
 from registry.tasks import Activities
-from web.tasks import Calendar, Drafts, Due, Task, TaskSource, register
+from web.tasks import Calendar, Drafts, Due, Priority, Task, TaskSource, register
 from web.tasks.arrivals import last_written
 from web.tasks.keys import case_key, case_key_of
 from web.tasks.sources import MONTH, RETURNED_FIRST
@@ -61,7 +61,8 @@ class Proposals(TaskSource):
 @register
 class ProvisionsToConfirm(TaskSource):
     code, title, order = "confirmations", "提供課としての確認", 60
-    verb, button, form, assumed_days = "情報の提供を確認する", "確認", "confirm_provision", 7
+    priority = Priority.REVIEW
+    verb, button, form, assumed_days = "情報の提供を確認する", "提供を確認", "confirm_provision", 7
     actions, counted_in = ("confirm_provision",), "proposal_list"
     due, counts_down = "proposal__form_date", False
     name, page, case_field = "{row.proposal.title}", "view_proposal", "proposal"
@@ -79,6 +80,7 @@ class ProvisionsToConfirm(TaskSource):
 @register
 class InquiriesToAnswer(TaskSource):
     code, title, order = "inquiries", "照会への回答待ち", 61
+    priority = Priority.PROMPT
     verb, button, form, assumed_days = "照会に回答する", "回答", "answer_inquiry", 7
     actions, counted_in = ("answer_inquiry",), "proposal_list"
     name, counts_down = "{row.proposal.title}", False
@@ -114,7 +116,8 @@ class RequestedPapers(Proposals):
 @register
 class ProposalsToApprove(Proposals):
     code, title, order = "to_approve", "承認待ちの案件", 63
-    verb, button, form, assumed_days = "案件を承認する", "確認", "approve_proposal", 3
+    priority = Priority.REVIEW
+    verb, button, form, assumed_days = "案件を承認する", "承認", "approve_proposal", 3
     actions, list_url = ("approve_proposal",), proposals_in(Status.AWAITING_HEAD)
     queryset = Proposal.objects.filter(status=Status.AWAITING_HEAD)
     ordering, can_return = ["pk"], True
@@ -148,7 +151,8 @@ class SheetsToLink(Proposals):
     """A sheet that has taken effect gets its 業務登録番号 only by the office's 正誤."""
 
     code, title, order = "sheets_to_link", "業務登録番号のない記録票", 68
-    verb, button, assumed_days = "記録票を業務登録に関連付ける", "確認", 14
+    priority = Priority.HOUSEKEEPING
+    verb, button, assumed_days = "記録票を業務登録に関連付ける", "関連付け", 14
     actions, roles = ("link_activity",), [Role.OFFICE]
 
     def rows(self) -> QuerySet:
@@ -158,6 +162,7 @@ class SheetsToLink(Proposals):
 @register
 class ActivitiesToNumber(Activities):
     code, title, order = "activities_to_number", "業務登録番号のない業務", 69
+    priority = Priority.HOUSEKEEPING
     verb, button, form = "業務登録番号を付ける", "入力", "number_activity"
     actions, memo = ("number_activity",), code
 
@@ -218,6 +223,7 @@ class IncompleteRecords(Proposals):
     """The office may complete any migrated record, but none waits for it."""
 
     code, title, order = "incomplete_records", "未記入の項目がある記録票（移行）", 130
+    priority = Priority.HOUSEKEEPING
     verb, button = "未記入の項目を入力する", "追加入力"
     actions, roles = ("complete_record",), [Role.CLERK, Role.HEAD]
     list_url = reverse_lazy("incomplete_record_list")
@@ -393,6 +399,7 @@ class EmptyRenewals(TaskSource):
     """Its contracts have since been changed or ended in another way, so `ContractsToRenew` no longer leads to it."""
 
     code, title, order = "empty_renewals", "対象の契約がない年度更新", 149
+    priority = Priority.HOUSEKEEPING
     verb, button, form = "年度更新を取り下げる", "取下げ", "withdraw_renewal"
     actions, counted_in = ("withdraw_renewal",), "outsourcing_list"
     detail, related = "更新する契約が残っていません。", ["department__parent"]
@@ -407,7 +414,8 @@ class EmptyRenewals(TaskSource):
 @register
 class RenewalsToApprove(TaskSource):
     code, title, order = "renewals_to_approve", "承認待ちの年度更新", 64
-    verb, button, assumed_days = "年度更新を承認する", "確認", 3
+    priority = Priority.REVIEW
+    verb, button, assumed_days = "年度更新を承認する", "承認", 3
     actions, counted_in = ("approve_renewal",), "outsourcing_list"
     detail, related, can_return = "{row.department.full_name}", ["department__parent"], True
     queryset = models.RenewalBatch.objects.filter(status=BatchStatus.AWAITING_HEAD)
@@ -420,7 +428,7 @@ class Inspections(TaskSource):
     code = "inspections"
     title = "実地検査が必要な外部委託"
     order = 120
-    verb, button = "委託先を検査する", "記録"
+    verb, button = "委託先を検査する", "検査を記録"
     actions = ("add_supervision",)
     counted_in, list_url = "inspection_list", reverse_lazy("inspection_list")
     name, detail, calendar_name = "{row.title}", "{row.department}　{row.partner}", "実地検査：{name}（{row.partner}）"
@@ -440,7 +448,7 @@ class Inspections(TaskSource):
         return row.url
 
     def task(self, row: Inspection) -> Task:
-        state = ("returned", "期限超過") if row.due_on < self.day else ("waiting", "期限間近")
+        state = ("waiting", "期限超過") if row.due_on < self.day else ("waiting", "期限間近")
         return self.line(row, state=state, step_url=row.add_url, case=case_key(models.OutsourcingVersion, row.record))
 
     def dates(self, row: Inspection) -> Iterator[Due]:
@@ -454,7 +462,7 @@ class SheetsToAnswer(TaskSource):
     actions = ("answer_survey",)
     counted_in, list_url = "survey_sheet_list", reverse_lazy("survey_sheet_list")
     name, calendar_name = "{row.survey.year_label}の状況調査", "{name}の回答"
-    detail = "{row.department.full_name}　{row.asked}件中{row.answered}件入力済み{late}"
+    detail = "{row.department.full_name}　{row.asked}件中{row.answered}件入力済み"
     due = "survey__due_on"
     calendar, related, can_return = _SURVEYS, ["survey", "department__parent"], True
     queryset = SurveySheet.objects.filter(status=SheetStatus.DRAFT)

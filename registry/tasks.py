@@ -8,7 +8,7 @@ from registry.copies.tasks import OutdatedCopies
 from registry.misfits.tasks import Misfits, WatchedMisfits
 from registry.models import ActivityStatus, ActivityVersion
 from registry.plans.tasks import PlanChangesToAccept, PlanChangesToApprove
-from web.tasks import Drafts, Task, TaskSource, register
+from web.tasks import Drafts, Priority, Task, TaskSource, register
 
 
 class Activities(TaskSource):
@@ -25,7 +25,8 @@ class Activities(TaskSource):
 @register
 class ActivitiesToApprove(Activities):
     code, title, order = "activities_to_approve", "承認待ちの業務登録", 65
-    verb, button, form, assumed_days = "業務登録を承認する", "確認", "approve_activity", 7
+    priority = Priority.REVIEW
+    verb, button, form, assumed_days = "業務登録を承認する", "承認", "approve_activity", 7
     actions, end_verb = ("approve_activity",), "業務の廃止を承認する"
     list_url = reverse_lazy("activity_list", query={"state": ActivityStatus.AWAITING_HEAD})
 
@@ -33,6 +34,7 @@ class ActivitiesToApprove(Activities):
 @register
 class ActivitiesToRegister(Activities):
     code, title, order = "to_register", "審査待ちの業務登録", 66
+    priority = Priority.REVIEW
     verb, button, form, assumed_days = "業務登録を審査する", "審査", "register_activity", 14
     actions, end_verb = ("register_activity",), "業務の廃止を審査する"
     list_url = reverse_lazy("activity_list", query={"state": ActivityStatus.SUBMITTED})

@@ -18,7 +18,7 @@ from safeguards.board.scopes import Scope
 from safeguards.board.steps import review_url
 from safeguards.models import CheckStatus, Course, Duty, LogReview, SafeguardPlan, SelfCheck, SelfCheckAnswer
 from web.figures import DONE, OPEN, OVERDUE
-from web.tasks import Calendar, Due, Task, TaskSource, register
+from web.tasks import Calendar, Due, Priority, Task, TaskSource, register
 
 _BOARD = "safeguard_board"
 _CALENDAR = Calendar("safeguards", "安全管理措置", 105)
@@ -30,7 +30,7 @@ class SelfChecks(TaskSource):
     """To be answered, or to be approved."""
 
     code, title, order = "self_checks", "自己点検", 106
-    verb, button = "自己点検を承認する", "確認"
+    verb, button = "自己点検を承認する", "承認"
     actions, counted_in = ("answer_self_check", "approve_self_check"), _BOARD
     due, calendar = "plan__self_check_due_on", _CALENDAR
     related, can_return = ["plan", "department__parent"], True
@@ -40,7 +40,7 @@ class SelfChecks(TaskSource):
         if row.status == CheckStatus.DRAFT:
             form = reverse("answer_self_check", args=[row.pk])
             return self.line(row, verb="自己点検に回答する", button="回答", step_url=form)
-        return self.line(row, concerns_head=True)
+        return self.line(row, concerns_head=True, priority=Priority.REVIEW)
 
 
 @register
@@ -48,9 +48,9 @@ class Remedies(TaskSource):
     """A 否 that the department has to remedy, or whose remedy the office has to confirm."""
 
     code, title, order = "self_check_remedies", "自己点検の改善事項", 107
-    verb, button, assumed_days = "改善の報告を確認する", "確認", 14
+    verb, button, assumed_days = "改善の報告を確認する", "報告を確認", 14
     actions, counted_in = ("report_remedy", "confirm_remedy"), _BOARD
-    detail, due = "{row.department.name}{late}", "due_on"
+    detail, due = "{row.department.name}", "due_on"
     list_url, calendar = reverse_lazy("remedy_list"), _CALENDAR
     related, can_return = ["sheet__department__parent"], True
     queryset = SelfCheckAnswer.objects.unmet().exclude(status=FindingStatus.DONE)
@@ -60,7 +60,7 @@ class Remedies(TaskSource):
             form = reverse("report_remedy", args=[row.pk])
             task = self.line(row, verb="自己点検の改善を報告する", button="報告", step_url=form)
             return self.owed_by(row.department.pk, task, "自己点検の改善を督促する")
-        return self.line(row, detail=row.department.name, countdown=None)
+        return self.line(row, detail=row.department.name, countdown=None, priority=Priority.REVIEW)
 
     def dates(self, row: SelfCheckAnswer) -> Iterator[Due]:
         if row.status == FindingStatus.OPEN:
@@ -72,7 +72,7 @@ class Anomalies(TaskSource):
     """The head has it too, and may report it; only the office dismisses it. No line quotes what was found."""
 
     code, title, order = "log_anomalies", "ログの点検で見つかった異常", 13
-    verb, button, assumed_days = "ログの異常を確認する", "確認", 0
+    verb, button, assumed_days = "ログの異常を確認する", "異常を確認", 0
     actions, roles, counted_in = ("edit_log_review",), [Role.OFFICE, Role.HEAD], _BOARD
     detail, related = "{row.system.department.full_name}", ["system__department__parent"]
     due, counts_down = "reviewed_on", False

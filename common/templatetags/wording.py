@@ -33,6 +33,15 @@ def wareki_dense(value: date | PartialDate | None) -> str:
 
 
 @register.filter
+def near_day(value: date) -> str:
+    """`{{ day|near_day }}`: 1月12日 within half a year of today, where the year goes without saying; else R9.1.12."""
+    day = _day(value)
+    if abs(day - timezone.localdate()).days > 180:
+        return format_date(day, "short")
+    return f"{day.month}月{day.day}日"
+
+
+@register.filter
 def wareki_plain(value: date | None) -> str:
     """`{{ day|wareki_plain }}`: 令和4年1月12日; in captions and in the value of a date box."""
     return format_date(_day(value)) if value else ""

@@ -25,7 +25,7 @@ from disclosures.cases import related_rows
 from disclosures.deadlines.notices import deadline_runs
 from disclosures.models import Appeal, AppealEvent, AppealParty, DisclosureRequest, EventKind, RequestStatus
 from dispatches.models import Approval
-from web.tasks import Task, TaskSource
+from web.tasks import Priority, Task, TaskSource
 
 _LAST_EVENT = Coalesce("ruled_on", "reported_on", "consulted_on", "filed_on")
 _LAST_EVENTS = Appeal.objects.standing().filter(case=OuterRef("pk")).values(day=_LAST_EVENT)
@@ -37,6 +37,7 @@ class StaysToDecide(TaskSource):
     code = "stay_applications"
     title = "決定していない執行停止の申立て"
     order = 19
+    priority = Priority.PROMPT
     verb = "執行停止をするかどうかを決定する"
     button = "決定"
     actions = ("decide_stay",)
@@ -69,8 +70,8 @@ class AppealsUnderWay(TaskSource):
     code = "appeals"
     title = "処理中の審査請求"
     order = 23
+    priority = Priority.PROMPT
     verb = "審査請求の手続を進める"
-    button = "対応"
     actions = ("rule_appeal",)
     counted_in = "request_list"
     name = "{row}の審査請求"

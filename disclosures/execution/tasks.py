@@ -2,11 +2,12 @@
 
 from disclosures.execution.remedies import OWED_BY_DEPARTMENT, REFERRAL_GRANTED_ON
 from disclosures.models import Referral
-from web.tasks import Task, TaskSource
+from web.tasks import Priority, Task, TaskSource
 
 
 class RemediesToRecord(TaskSource):
     code, title, order = "remedies", "実施待ちの訂正・利用停止", 41
+    priority = Priority.PROMPT
     verb, button = "訂正・利用停止を実施する", "実施"
     actions, counted_in = ("record_remedy",), "referral_list"
     name, detail = "{row.case}", "{row.department.name}　決定のとおり実施し、その日を登録してください。"

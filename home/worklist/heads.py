@@ -1,5 +1,6 @@
-"""Which tasks a head leaves to the staff of the 課, who have them too."""
+"""Which tasks a head leaves to the staff of the 課, who have them too, and which the office's head watches."""
 
+from copy import copy
 from dataclasses import replace
 from datetime import date
 from functools import partial
@@ -10,6 +11,7 @@ from organization.models import Assignment, Role
 from organization.models.users import in_service
 from organization.permissions import RULES
 from organization.permissions.given import GIVEN
+from organization.roles import Post
 from web.tasks import TaskSource
 
 _STAFF: Memo[set[tuple[int, str]]] = Memo()
@@ -52,3 +54,23 @@ def as_seen_by_head(row: Row) -> Row:
         return row
     detail = f"課の担当者が対応します。　{row.task.detail}"
     return row._replace(task=replace(row.task, is_awaited=True, detail=detail))
+
+
+def watched_by_office_head(source: TaskSource) -> TaskSource | None:
+    """Return a copy that reads the office's legal deadlines for its head, who may see the cases but takes no step."""
+    if not source.head_action or Post.OFFICE_HEAD not in source.user.roles_today:
+        return None
+    watched = copy(source)
+    watched.actions = (source.head_action,)
+    watched.is_last_step = True  # the head's own 決裁 leads the row of its case
+    return watched
+
+
+def is_watched(source: TaskSource) -> bool:
+    return source.actions == (source.head_action,)
+
+
+def as_seen_by_office_head(row: Row) -> Row:
+    detail = f"担当者の処理：{row.task.verb}"
+    task = replace(row.task, verb="担当者に状況を確認する", detail=detail, button="状況を確認", step_url="")
+    return row._replace(task=task)

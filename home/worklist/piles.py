@@ -3,13 +3,14 @@
 from collections import Counter, defaultdict
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
+from functools import cached_property
 from typing import NamedTuple
 from urllib.parse import urlencode
 
 from django.urls import reverse
 
 from home.worklist.rows import Row, Tier, urgency
-from web.tasks import TaskSource
+from web.tasks import Priority, TaskSource
 from web.tasks.sources import MANY
 
 ROWS = 50
@@ -27,7 +28,7 @@ class Batch(NamedTuple):
 
 @dataclass(frozen=True)
 class Pile:
-    """The rows that are shown, and by source how many more there are."""
+    """The rows that are shown, and by source how many more tasks there are."""
 
     rows: list[Row]
     rest: Counter[TaskSource]
@@ -39,6 +40,11 @@ class Pile:
     @property
     def total(self) -> int:
         return sum(row.size for row in self.rows) + self.more
+
+    @cached_property
+    def current(self) -> "Pile":
+        """Return the part that is not folded. Only that part is ever cut short."""
+        return Pile([row for row in self.rows if row.is_current], self.rest)
 
     @property
     def urls(self) -> list[tuple[str, str]]:
@@ -52,8 +58,22 @@ class Pile:
         return {str(source.list_url): source.title for source in self.rest if source.list_url}
 
 
+def by_week(batch: Batch) -> list[Batch]:
+    """Split a batch, so that a shared row has only this week's tasks, only later ones or only housekeeping.
+
+    A source reads the most urgent first, so the unread tasks go with the last one that was read.
+    """
+    parts: dict[tuple[bool, bool], list[Row]] = defaultdict(list)
+    for row in batch.rows:
+        parts[row.is_current, row.priority is Priority.HOUSEKEEPING].append(row)
+    if len(parts) <= 1:
+        return [batch]
+    *others, last = sorted(parts.values(), key=lambda rows: max(row.rank for row in rows))
+    return [*(batch._replace(rows=rows, unread=()) for rows in others), batch._replace(rows=last)]
+
+
 def pile_of(batches: Sequence[Batch], room: int) -> Pile:
-    """Return at most `room` rows, the most urgent first."""
+    """Return the rows, the most urgent first."""
     by_case: dict[str, list[Row]] = defaultdict(list)
     rest: Counter[TaskSource] = Counter()
     long_batches = []
@@ -61,7 +81,7 @@ def pile_of(batches: Sequence[Batch], room: int) -> Pile:
         single = batch.rows
         if foldable := _foldable(batch):
             long_batches.append(batch._replace(rows=foldable))
-            single = [row for row in batch.rows if _keeps_its_row(row)]
+            single = [row for row in batch.rows if _keeps_its_row(row, batch)]
         else:
             rest[batch.source] += len(batch.unread)
         for row in single:
@@ -79,37 +99,55 @@ def pile_of(batches: Sequence[Batch], room: int) -> Pile:
         else:
             rest[batch.source] += len(batch.unread)
     rows += map(_case_row, by_case.values())
-    rows.sort(key=lambda row: (row.rank >= LEAST_SHOWN and not row.folded, urgency(row)))
-    for row in rows[room:]:
+    return _cut_short(rows, rest, room)
+
+
+def _cut_short(rows: list[Row], rest: Counter[TaskSource], room: int) -> Pile:
+    """Keep `room` rows, besides the legal ones and the user's own later tasks, which are folded anyway."""
+    kept: list[Row] = []
+    others: list[Row] = []
+    for row in rows:
+        can_be_cut = row.task.is_awaited or (row.is_current and not row.is_prompt and not row.is_returned)
+        (others if can_be_cut else kept).append(row)
+    others.sort(key=lambda row: (row.rank >= LEAST_SHOWN and not row.folded, urgency(row)))
+    for row in others[room:]:
         rest[row.source] += row.size
-    return Pile(sorted(rows[:room], key=urgency), +rest)
+    return Pile(sorted(kept + others[:room], key=urgency), +rest)
 
 
 def _case_row(rows: list[Row]) -> Row:
-    """A deed that two sources name appears once, with the deadline of either."""
+    """A deed that two sources name appears once, with the deadline of either, unless that would fold it."""
     deeds: list[Row] = []
     for row in sorted(rows, key=lambda row: (row.task.countdown is None, not row.source.is_legal, row.source.order)):
-        if not any(_is_same_deed(row, deed) for deed in deeds):
+        twin = next((place for place, deed in enumerate(deeds) if _is_same_deed(row, deed)), None)
+        if twin is None:
             deeds.append(row)
-    first, *following = sorted(deeds, key=lambda row: (row.source.is_last_step, urgency(row)))
+        elif row.is_current and not deeds[twin].is_current:
+            deeds[twin] = row
+    first, *following = sorted(deeds, key=_place_in_case)
     return first._replace(following=following)
+
+
+def _place_in_case(row: Row) -> tuple[object, ...]:
+    return not row.is_current, row.priority is Priority.HOUSEKEEPING, row.source.is_last_step, urgency(row)
 
 
 def _is_same_deed(row: Row, other: Row) -> bool:
     return row.source is not other.source and row.task.key == other.task.key
 
 
-def _keeps_its_row(row: Row) -> bool:
-    if row.source.is_legal:
-        return row.tier is Tier.LEGAL
-    return row.is_returned
+def _keeps_its_row(row: Row, batch: Batch) -> bool:
+    """An import can raise one legal duty for hundreds of files. More than the home reads share a row."""
+    if row.tier is Tier.LEGAL or row.is_returned:
+        return True
+    return row.is_prompt and not row.task.is_awaited and not (batch.unread and row.source.priority is Priority.PROMPT)
 
 
 def _foldable(batch: Batch) -> list[Row]:
     """Return the rows to fold. Two are enough where their 課 have no account."""
-    rows = [row for row in batch.rows if not _keeps_its_row(row)]
+    rows = [row for row in batch.rows if not _keeps_its_row(row, batch)]
     most = 1 if _is_unattended(batch) else MANY
-    if len(rows) + len(batch.unread) <= most:
+    if len(rows) <= most and not batch.unread:
         return []
     return rows
 

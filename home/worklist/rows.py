@@ -3,14 +3,16 @@
 from collections.abc import Sequence
 from datetime import date, timedelta
 from enum import IntEnum
-from itertools import groupby
+from functools import lru_cache
 from typing import NamedTuple
 
 from common.countdown import Countdown
-from web.tasks import Task, TaskSource
+from common.working_days import rolled
+from web.tasks import Priority, Task, TaskSource
 from web.tasks.sources import WEEK
 
 _FRIDAY = 4
+_WORKING_DAYS_AHEAD = 3
 
 
 class Tier(IntEnum):
@@ -19,9 +21,6 @@ class Tier(IntEnum):
     TODAY = 2
     PAST_TARGET = 3
     AHEAD = 4
-
-
-_HEADINGS = {Tier.LEGAL: "法定の期限", Tier.OVERDUE: "期限超過", Tier.TODAY: "本日中", Tier.PAST_TARGET: "目安を経過"}
 
 
 class Row(NamedTuple):
@@ -47,7 +46,42 @@ class Row(NamedTuple):
 
     @property
     def is_returned(self) -> bool:
-        return self.source.can_return and self.task.state[0] == "returned"
+        return self.task.state[0] == "returned"
+
+    @property
+    def day(self) -> date | None:
+        """Return the last day on which it can be done in time."""
+        if self.task.countdown:
+            return self.source.day + timedelta(days=self.days)
+        return self.target
+
+    @property
+    def days_late(self) -> int:
+        return -self.days
+
+    @property
+    def priority(self) -> Priority:
+        if self.source.is_legal:
+            return Priority.PROMPT
+        return self.task.priority or self.source.priority
+
+    @property
+    def is_prompt(self) -> bool:
+        return self.priority is Priority.PROMPT and (self.task.countdown is None or self.days <= WEEK)
+
+    @property
+    def is_due_soon(self) -> bool:
+        """A task without a day is, if its source allows no time."""
+        if self.is_prompt and self.task.countdown:
+            return True
+        return self.days <= (days_in_view(self.source.day) if self.day else 0)
+
+    @property
+    def is_current(self) -> bool:
+        """Return whether it is a row of the home, and not inside a folded line."""
+        if self.task.is_awaited or self.priority is Priority.HOUSEKEEPING:
+            return False
+        return self.is_due_soon or self.is_prompt or self.is_returned or self.priority is Priority.REVIEW
 
     @property
     def tier(self) -> Tier:
@@ -62,6 +96,8 @@ class Row(NamedTuple):
 
 def row_for(source: TaskSource, task: Task, rank: int) -> Row:
     """A task of unknown age has no day, and stands where a new one would."""
+    if (task.priority or source.priority) is Priority.HOUSEKEEPING:
+        return Row(source, task, rank, source.assumed_days, None)
     if task.countdown:
         return Row(source, task, rank, task.countdown.days, None)
     target = task.target or _target(source, task)
@@ -92,15 +128,14 @@ def urgency(row: Row) -> tuple[int, int, bool, int, int]:
     return tier, max(row.days, 0), True, row.source.order, row.rank
 
 
-def sections(rows: Sequence[Row], today: date) -> list[tuple[str, list[Row]]]:
-    """Return the rows under their headings."""
-    friday = today + timedelta(days=(_FRIDAY - today.weekday()) % WEEK)
+def next_friday(today: date) -> date:
+    return today + timedelta(days=(_FRIDAY - today.weekday()) % WEEK)
 
-    def heading(row: Row) -> str:
-        if row.tier in _HEADINGS:
-            return _HEADINGS[row.tier]
-        if row.days <= (friday - today).days:
-            return f"今週（{friday.month}月{friday.day}日まで）"
-        return "来週以降"
 
-    return [(words, list(group)) for words, group in groupby(rows, heading)]
+@lru_cache(maxsize=4)
+def days_in_view(today: date) -> int:
+    """Return the days until Friday, or until the third working day from now if that is later."""
+    last = today
+    for _ in range(_WORKING_DAYS_AHEAD):
+        last = rolled(last + timedelta(days=1))
+    return (max(last, next_friday(today)) - today).days

@@ -67,8 +67,8 @@ class UserManager(BaseUserManager.from_queryset(TrackedQuerySet)):
         return self.get(username=username)
 
 
-# Written by signing in and by changing one's password, which the trail must not hold; and a wish about one's own mail.
-UNTRACKED_FIELDS = {"password", "has_first_password", "last_login", "mail_timing"}
+# Written by signing in and by changing one's password, which the trail must not hold; and one's own preferences.
+UNTRACKED_FIELDS = {"password", "has_first_password", "last_login", "mail_timing", "hides_welcome"}
 
 
 class User(AbstractBaseUser, TrackedWrites):
@@ -88,6 +88,7 @@ class User(AbstractBaseUser, TrackedWrites):
     mail_timing = models.CharField(
         "お知らせメールの受信設定", max_length=10, choices=MailTiming, default=MailTiming.AT_ONCE
     )
+    hides_welcome = models.BooleanField("ホームの案内を表示しない", default=False, editable=False)
     is_active = models.BooleanField("有効", default=True)
     # Somebody else knows it: whoever signs in with it chooses another one first.
     has_first_password = models.BooleanField("管理者が設定したパスワード", default=False, editable=False)

@@ -5,6 +5,7 @@ from organization.roles import Role
 
 PAGES = {
     "home": page("ホーム", only=READS),
+    "dismiss_welcome": page("ホームの案内の非表示", only=EDITS),
     "menu_counts": page("メニューの件数"),
     "date_echo": page("日付の読み取り", only=READS),
     "due_calendar": page("期限カレンダー"),

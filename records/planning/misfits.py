@@ -63,6 +63,7 @@ class PlannedFiles(Rule):
     audited_in = "files"
     related = ["department__parent", "transferred_to__parent"]
     columns = ["further_procedures"]
+    is_legal_duty = True
 
     def may_apply(self, row: Proposal, day: date) -> bool:
         return "file" in row.further_procedures

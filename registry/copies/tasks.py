@@ -8,7 +8,7 @@ from django.urls import reverse_lazy
 from registry.copies import queries
 from registry.copies.sources import Cause, Entry
 from registry.models import EntryUpdate
-from web.tasks import Task, TaskSource
+from web.tasks import Priority, Task, TaskSource
 from web.tasks.arrivals import latest
 
 Item = tuple[Cause, list[Entry]]
@@ -18,6 +18,7 @@ class OutdatedCopies(TaskSource):
     """The page that saves the source tells the office (`middleware`), so the task does not announce itself."""
 
     code, title, order = "outdated_copies", "変更の一括反映", 89
+    priority = Priority.PROMPT
     verb, button, assumed_days = "変更を台帳に反映する", "反映", 7
     actions, counted_in, list_url = ("update_entries",), "misfit_list", reverse_lazy("entry_update_list")
     is_computed, announces_arrival = True, False

@@ -118,6 +118,7 @@ class Rule:
     is_supervision = False  # only an audit item worded under the Act asks for it
     is_deadline = False  # it had to be settled before `since`, so its task is overdue from then
     is_foreseen = False  # it can be known before `since`, so the day before is its day, also once that has passed
+    is_legal_duty = False  # the ファイル簿 is wrong or lacks an entry meanwhile, so its task is never folded
     has_other_task = False  # the home of the row's department asks for the same already
     columns: Sequence[str] = ()  # that `may_apply` reads; a status among them would renew the homes at each step
     case_field = "pk"  # the foreign key to what has the page, where the row is a version of that

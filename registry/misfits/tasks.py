@@ -14,7 +14,7 @@ from organization.models import Role
 from registry.misfits import queries
 from registry.misfits.rules import CHANGE, OFFICE, Misfit
 from registry.models import Dismissal
-from web.tasks import Task, TaskSource
+from web.tasks import Priority, Task, TaskSource
 from web.tasks.arrivals import local_day
 from web.tasks.keys import case_key_of
 
@@ -31,7 +31,7 @@ class Misfits(TaskSource):
     """Those of the user's departments, and those that the office settles."""
 
     code, title, order = "misfits", "台帳の点検", 125
-    verb, button = "記録を現状に合わせる", "確認"
+    verb, button = "記録を現状に合わせる", "記録を見直す"
     actions, list_url = ("dismiss_misfit",), reverse_lazy("misfit_list")
     counted_in: str | None = "misfit_list"
     is_computed, memo = True, code
@@ -56,8 +56,7 @@ class Misfits(TaskSource):
             else Line(mine, _summary(its, mine))
             for (mine, url), its in together.items()
         ]
-        # The summary is never cut off, and the nearest deadlines follow it.
-        return sorted(lines, key=lambda one: (bool(one.task.day), (one.task.countdown and one.task.day) or date.max))
+        return sorted(lines, key=_place)
 
     def is_pressing(self, item: Line) -> bool:
         return item.is_own
@@ -73,11 +72,17 @@ class WatchedMisfits(Misfits):
     """The office sees those of all departments."""
 
     code, title, roles = "watched_misfits", "所管課が対応する台帳の点検", [Role.OFFICE]
-    late_verb, late_button = "所管課に対応を督促する", "確認"
+    late_verb, late_button = "所管課に対応を督促する", "状況を確認"
     counted_in = None
 
     def is_pressing(self, item: Line) -> bool:
         return not item.is_own
+
+
+def _place(line: Line) -> tuple[bool, bool, date]:
+    """Neither the summary nor a legal duty is cut off, and the nearest days follow them."""
+    task = line.task
+    return bool(task.day), task.priority is not Priority.PROMPT, task.day or date.max
 
 
 def _line_key(misfit: Misfit, side: str) -> str:
@@ -101,6 +106,8 @@ def _task(misfits: Sequence[Misfit], url: str, day: date, waited_for: set[str]) 
     state = "submitted", first.rule.label
     is_awaited = all(one.waits_for in waited_for for one in misfits)
     task = Task(first.title, first.url, detail, state, due, is_awaited=is_awaited, target=due)
+    if _has_legal_duty(misfits):
+        task = replace(task, priority=Priority.PROMPT)
     if deadlines or is_ahead:
         task = replace(task, countdown=Countdown.to(due, day))
     if first.cause is None or len({misfit.url for misfit in misfits}) == 1:
@@ -108,6 +115,10 @@ def _task(misfits: Sequence[Misfit], url: str, day: date, waited_for: set[str]) 
     count = len(misfits)
     detail = f"{_department(misfits)}　{first.title}　ほか{count - 1:,}件".strip()
     return replace(task, title=f"{first.cause.title}（{count:,}件）", url=url, detail=detail)
+
+
+def _has_legal_duty(misfits: Sequence[Misfit]) -> bool:
+    return any(misfit.rule.is_legal_duty for misfit in misfits)
 
 
 def _due(misfit: Misfit) -> date:
@@ -122,4 +133,5 @@ def _summary(misfits: Sequence[Misfit], is_own: bool) -> Task:
     count = len(misfits)
     since = min(filter(None, (local_day(getattr(misfit.row, "entered_at", None)) for misfit in misfits)), default=None)
     detail = misfits[0].title + (f"　ほか{count - 1:,}件" if count > 1 else "")
-    return Task(f"移行した記録の確認（{count:,}件）", url, detail, ("migrated", "移行"), since=since)
+    priority = Priority.PROMPT if _has_legal_duty(misfits) else Priority.HOUSEKEEPING
+    return Task(f"移行した記録の確認（{count:,}件）", url, detail, ("migrated", "移行"), since=since, priority=priority)

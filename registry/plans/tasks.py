@@ -1,16 +1,18 @@
 """The requests that wait for the head and for the office."""
 
 from registry.models import PlanChange
-from web.tasks import TaskSource
+from web.tasks import Priority, TaskSource
 
 
 class PlanChangesToApprove(TaskSource):
     code, title, order = "plan_changes_to_approve", "承認待ちの予定の変更", 64
-    verb, button, form, actions = "予定の変更を承認する", "確認", "approve_plan_change", ("approve_plan_change",)
+    priority = Priority.REVIEW
+    verb, button, form, actions = "予定の変更を承認する", "承認", "approve_plan_change", ("approve_plan_change",)
     counted_in, due, related, detail = "activity_list", "due_on", ["department__parent"], "{row.department.full_name}"
     queryset = PlanChange.objects.all()
 
 
 class PlanChangesToAccept(PlanChangesToApprove):
     code, title = "plan_changes_to_accept", "審査待ちの予定の変更"
+    priority = Priority.REVIEW
     verb, button, form, actions = "予定の変更を審査する", "審査", "accept_plan_change", ("accept_plan_change",)

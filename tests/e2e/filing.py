@@ -140,8 +140,13 @@ def file_collection(page: Page, **changes: str) -> None:
 
 
 def task_row(page: Page, text: str) -> Locator:
-    """The rows of the home's list with this text."""
-    return page.get_by_role("region", name="要対応").get_by_role("listitem").filter(has_text=text)
+    """The rows of the home's list with this text. Where only a folded line has it, that line is opened."""
+    page.wait_for_load_state()
+    rows = page.get_by_role("region", name="要対応").get_by_role("listitem").filter(has_text=text)
+    folded = page.locator(".later:not([open])").filter(has_text=text)
+    if not rows.count() and folded.count():
+        folded.first.locator("summary").first.click()
+    return rows
 
 
 def open_waiting(page: Page, title: str) -> None:

@@ -33,7 +33,7 @@ def test_a_finding_waits_for_its_department_then_for_the_office_until_it_is_done
     assert waiting(clerk) == waiting(office) == {"audit_findings": list(days.items())}
     assert waiting(other) == {}
     (group,) = groups(clerk, DUE_ON + timedelta(days=1))
-    assert all("期限を過ぎています" in row.detail for row in group.rows)
+    assert all(row.countdown.days < 0 for row in group.rows)
     for day, is_awaited in ((TODAY, True), (DUE_ON + timedelta(days=1), False)):
         assert {(row.verb, row.is_awaited) for row in groups(office, day)[0].rows} == {
             ("指摘事項の改善を督促する", is_awaited)

@@ -197,7 +197,7 @@ def test_many_alike_are_one_row_that_leads_to_each_of_them(client, department):
     client.force_login(person(Role.CLERK, department))
     page = client.get(reverse("home"))
     assert {code: len(tasks) for code, tasks in listed(page).items()} == {"drafts": 1, "activity_drafts": 1}
-    assert ("要対応 13件" in page.text, "12件を表示" in page.text) == (True, True)
+    assert ("台帳・手続<span>" in page.text, "12件を表示" in page.text) == (True, True)
     url = listed(page)["activity_drafts"][0].url
     assert [(name, len(rows)) for name, rows in client.get(url).context["groups"]] == [(department.full_name, 12)]
     for wrong in (f"{url}&department=x", "/?source=x", "/?source=to_accept"):

@@ -29,7 +29,7 @@ def test_a_department_sees_what_it_has_not_answered_and_nobody_else_does():
     withdraw_request(withdrawn, withdrawn_on=ON, on=ON, actor=SYSTEM)
     (group,) = groups(person(Role.CLERK, department), ON + timedelta(days=2))
     assert [row.title for row in group.rows] == [str(soon), str(late)]
-    assert ["期限を過ぎています" in row.detail for row in group.rows] == [True, False]
+    assert [row.countdown.days < 0 for row in group.rows] == [True, False]
     assert SUBJECT not in str(group.rows)
     for role in (Role.CLERK, Role.OFFICE, Role.AUDITOR):
         assert groups(person(role), ON) == []

@@ -15,8 +15,6 @@ from tests.organization.factories import DepartmentFactory, person
 
 pytestmark = pytest.mark.django_db
 
-LATE = "期限を過ぎています"
-
 
 def groups(user, day):
     return dashboards.groups(user, day, "spreads")
@@ -24,7 +22,7 @@ def groups(user, day):
 
 def waiting(user, on=None):
     found = groups(user, on or timezone.localdate())
-    return {group.code: [(row.title, LATE in row.detail) for row in group.rows] for group in found}
+    return {group.code: [(row.title, row.countdown.days < 0) for row in group.rows] for group in found}
 
 
 def test_a_department_sees_what_it_has_not_answered_the_nearest_day_first():

@@ -8,16 +8,13 @@ import pytest
 from django.core.exceptions import ImproperlyConfigured
 from django.test import Client
 from django.urls import reverse
-from django.utils import timezone
 
-from common import fiscal_year
 from common.countdown import Countdown
-from history.writing import SYSTEM
 from home import shortcuts
 from home.inbox import _arranged, _read
-from home.worklist.rows import sections
+from home.worklist.week import folds, sections
 from organization.models import Role, User
-from reports.models import AnnualReport
+from registry.services import return_activity
 from tests.incidents.factories import reported
 from tests.organization.factories import AssignmentFactory, person
 from tests.records import factories as files
@@ -30,9 +27,9 @@ from web.tasks.registry import sources_for
 TODAY = date(2026, 6, 1)  # a Monday
 
 
-def source(code, days, **fields):
+def source(code, days, today=TODAY, **fields):
     """The source of that code with a task for each number of days left; None: without a deadline."""
-    one = next(one for one in sources_for(User(), TODAY) if one.code == code)
+    one = next(one for one in sources_for(User(), today) if one.code == code)
     left = [None if number is None else Countdown(number) for number in days]
     tasks = [Task(code, f"/{code}/{place}/", countdown=its, **fields) for place, its in enumerate(left)]
     return Found(one, User.objects.none(), len(tasks), tasks)
@@ -57,14 +54,60 @@ def signed_in(user):
     return client
 
 
-def test_overdue_comes_first_then_by_day_under_four_headings(inbox):
-    own = inbox(source("referrals", [-2, 0, 4, 5]), source("to_approve", [None]), source("inspections", [-9])).own
-    assert [(words, [row.days for row in rows]) for words, rows in sections(own.rows, TODAY)] == [
-        ("期限超過", [-9, -2]),
-        ("本日中", [0]),
-        ("今週（6月5日まで）", [3, 4]),
-        ("来週以降", [5]),
+def returned(department, name):
+    return return_activity(submitted_activity(department, name=name), reason="見本の理由", actor=person(Role.OFFICE))
+
+
+def headed(own, today=TODAY):
+    return [(words, [(row.days, row.size) for row in rows]) for words, rows in sections(own.current.rows, today)]
+
+
+def test_rows_are_what_is_late_due_this_week_or_under_review_and_the_rest_is_folded_by_kind(inbox):
+    own = inbox(
+        source("referrals", [-2, 0, 4, 8, 9]),
+        source("to_register", [None], since=TODAY),
+        source("inspections", [-9, 30]),
+        source("activities_to_number", [None], since=date(2023, 4, 7)),
+    ).own
+    assert headed(own) == [
+        ("期限超過", [(-9, 1), (-2, 1)]),
+        ("今週（6月5日まで）", [(0, 1), (4, 1)]),
+        ("審査・承認待ち", [(14, 1)]),
     ]
+    assert [(fold.kind, fold.total, fold.nearest_day) for fold in folds(own)] == [
+        ("請求・事故・苦情", 2, date(2026, 6, 9)),
+        ("台帳・手続", 1, date(2026, 7, 1)),
+        ("データの整備", 1, None),
+    ]
+
+
+@pytest.mark.parametrize(
+    ("today", "last", "heading"),
+    [(date(2026, 6, 5), 5, "期限が近いもの（6月10日まで）"), (date(2026, 12, 28), 9, "期限が近いもの（1月6日まで）")],
+)
+def test_the_rows_reach_three_working_days_ahead(inbox, today, last, heading):
+    own = inbox(source("referrals", [last, last + 1], today)).own
+    assert headed(own, today) == [(heading, [(last, 1)])]
+
+
+@pytest.mark.parametrize("code", ["file_duties", "amendments_to_file", "remedies", "matters", "appeals"])
+def test_a_legal_duty_without_a_fixed_day_has_its_own_row_at_once(inbox, code):
+    own = inbox(source(code, [None] * 12, since=TODAY)).own
+    assert [(words, len(rows)) for words, rows in headed(own)] == [("速やかに行うもの", 12)]
+
+
+def test_the_legal_duties_of_a_whole_import_share_a_row(inbox):
+    assert headed(inbox(source("file_duties", [None] * 300, since=TODAY)).own) == [("速やかに行うもの", [(7, 300)])]
+
+
+def test_a_returned_renewal_is_a_row_long_before_its_day(inbox):
+    assert headed(inbox(source("renewals", [60], state=("returned", "差戻し"))).own) == [("差戻し", [(60, 1)])]
+
+
+def test_a_later_deadline_does_not_fold_the_same_deed_that_another_source_has_due(inbox):
+    same = {"key": "paper:1", "case": "request:1"}
+    own = inbox(source("requests", [20], **same), source("papers_to_send", [None], since=TODAY, **same)).own
+    assert [(row.days, row.following) for row in own.current.rows] == [(1, [])]
 
 
 @pytest.mark.parametrize(
@@ -81,18 +124,14 @@ def test_undated_work_has_a_target_day(inbox, arrived, target):
     assert row.target == target
 
 
-def test_only_a_near_legal_deadline_stands_before_what_is_late_and_many_alike_are_one_row(inbox):
-    own = inbox(source("inspections", range(-90, 0)), source("requests", [5, 20]), source("drafts", [None])).own
-    assert [(words, [(row.days, row.size) for row in rows]) for words, rows in sections(own.rows, TODAY)] == [
-        ("法定の期限", [(5, 1)]),
-        ("期限超過", [(-90, 90)]),
-        ("来週以降", [(7, 1), (20, 1)]),
-    ]
-    assert (own.more, own.total) == (0, 93)
+def test_many_alike_share_a_row_that_holds_none_of_a_later_week(inbox):
+    own = inbox(source("inspections", range(-20, 70))).own
+    assert headed(own) == [("期限超過", [(-20, 25)])]
+    assert ([fold.total for fold in folds(own)], own.more) == ([65], 0)
 
 
 def test_two_kinds_of_records_that_end_in_numbers_are_both_counted(inbox):
-    own = inbox(source("ending", range(11)), source("ending", range(12))).own
+    own = inbox(source("ending", range(20, 31)), source("ending", range(20, 32))).own
     assert [row.size for row in own.rows] == [11, 12]
 
 
@@ -101,13 +140,17 @@ def test_sources_that_share_a_code_and_so_a_list_are_of_one_class():
     assert len(kinds) == len(dict(kinds))
 
 
-def test_a_legal_deadline_in_its_last_week_keeps_its_own_row(inbox):
-    own = inbox(source("requests", range(-4, 30))).own
-    assert [(row.days, row.size) for row in own.rows] == [*((days, 1) for days in range(-4, 8)), (8, 22)]
+@pytest.mark.parametrize("code", ["requests", "incident_clocks", "matters"])
+def test_no_legal_deadline_within_a_week_is_folded_shared_or_cut_off(inbox, code):
+    late = [source(other, range(-10, 0)) for other in ("referrals", "measures", "surveys", "spreads", "follow_ups")]
+    own = inbox(source(code, range(-4, 30)), *late).own
+    legal = [(row.days, row.size) for row in own.current.rows if row.source.code == code]
+    assert legal == [(days, 1) for days in range(-4, 8)]
+    assert [fold.total for fold in folds(own)] == [22]
 
 
 def test_what_has_no_room_is_counted_and_hides_no_other_source(inbox):
-    own = inbox(source("referrals", range(-9, 0)), source("drafts", [None]), room=4).own
+    own = inbox(source("referrals", range(-9, 0)), source("drafts", [2]), room=4).own
     assert ([row.source.code for row in own.rows], own.more, own.total) == (["referrals"] * 3 + ["drafts"], 6, 10)
 
 
@@ -131,30 +174,32 @@ def test_a_source_that_would_be_counted_nowhere_or_be_nobodys_is_refused(declare
 
 
 @pytest.mark.django_db
-def test_the_menu_counts_what_the_dashboard_lists_and_a_case_that_waits_in_two_ways_once():
+def test_the_menu_counts_the_rows_alone_and_a_case_that_waits_in_two_ways_once():
     department = files.section("収納課")
     business = registered_activity(department).activity
-    for make in (files.draft, files.submitted, files.accepted):
+    activity_draft(department)
+    for make in (files.submitted, files.accepted):
         make(department=department, activity=business)
     submitted_activity(department)
     reported(department)
     person(Role.SECRETARIAT)
-    both = {"proposal_list": 1, "incident_list": 1}
-    for role, counts in ((Role.OFFICE, both | {"activity_list": 1}), (Role.CLERK, both)):
+    both = {"activity_list": 1, "incident_list": 1}
+    for role, counts, rows in ((Role.OFFICE, both | {"proposal_list": 1}, 3), (Role.CLERK, both, 1)):
         client = signed_in(person(role, department))
         home = client.get(reverse("home"))
-        total = sum(counts.values())
+        total = len(home.context["inbox"].own.current.rows)
+        assert total == rows
         assert (f"ホーム（要対応 {total}件）" in home.text, "data-counts" in home.text) == (True, False)
         assert client.get(reverse("menu_counts")).json() == counts | {"home": total}
-        assert len(home.context["inbox"].own.rows) == total
+        assert len(home.context["inbox"].own.rows) == sum(counts.values())
 
 
 @pytest.mark.django_db
 def test_the_count_of_the_last_home_is_kept_less_ones_own_steps_but_not_for_long_or_for_another_role(monkeypatch):
     department = files.section("収納課")
     clerk = person(Role.CLERK, department)
-    draft, client = activity_draft(department), signed_in(clerk)
-    activity_draft(department, name="二つ目の業務")
+    draft, client = returned(department, "一つ目の業務"), signed_in(clerk)
+    returned(department, "二つ目の業務")
 
     def shown():
         page = client.get(reverse("proposal_list")).text
@@ -163,7 +208,7 @@ def test_the_count_of_the_last_home_is_kept_less_ones_own_steps_but_not_for_long
 
     assert shown() == "fetched"
     client.get(reverse("menu_counts"))
-    activity_draft(department, name="他の人が作成した業務")
+    returned(department, "他の人が作成した業務")
     assert shown() == 2
     for _ in range(2):
         client.post(reverse("submit_activity", args=[draft.pk]))
@@ -194,7 +239,7 @@ def test_each_role_finds_its_ways_to_start(client):
         return {one.label: one.css for one in client.get(reverse("home")).context["buttons"]}
 
     clerk, office = person(Role.CLERK), person(Role.OFFICE)
-    assert buttons(clerk) == {"事故を報告": "btn-d"}
+    assert buttons(clerk) == {}
     assert [tile.url for tile in shortcuts.starts(clerk)] == [
         *map(reverse, ["create_activity", "create_personal_file", "choose_change"]),
         *(
@@ -202,16 +247,11 @@ def test_each_role_finds_its_ways_to_start(client):
             for code in ("outsourcing", "linkage", "out-of-purpose", "provision")
         ),
         reverse("find_procedures"),
+        reverse("report_incident"),
     ]
     assert shortcuts.starts(office) == []
     assert buttons(person(Role.SECRETARIAT)) == {"会議を登録": ""}
-    assert buttons(office) == {"運用状況を作成": "", "事故を報告": "btn-d", "請求を受付": ""}
-    today = timezone.localdate()
-    issued = AnnualReport(
-        fiscal_year=fiscal_year.of(today) - 1, status="issued", issued_on=today, printed={"sheet": {}}
-    )
-    issued.save_as(SYSTEM, action="issue_annual_report")
-    assert list(buttons(office)) == ["事故を報告", "請求を受付"]
+    assert buttons(office) == {"事故を報告": "btn-d", "請求を受付": ""}
 
 
 @pytest.mark.django_db

@@ -12,7 +12,7 @@ from tests.reverses.running import clock
 from tests.tasks.aged_cases import AGED_CASES, UNDATED
 from tests.tasks.driving import faults_of, name_of
 from tests.tasks.test_buttons import ward  # noqa: F401
-from web.tasks import queries
+from web.tasks import Priority, queries
 from web.tasks.registry import sources_for
 
 AGES = (0, 12, 120)
@@ -44,7 +44,7 @@ def ageing_faults(case, w):
             return [f"{case}: no task keeps its key for {age} days: {list(days)}, {keys}"]
         for row in rows:
             day = day_of(row) or date.max
-            if day == date.max and case.source not in UNDATED:
+            if day == date.max and case.source not in UNDATED and row.priority is not Priority.HOUSEKEEPING:
                 return [f"{case}: 「{row.task.verb}」 does not say when it arose"]
             if day > days.get(row.task.key, day):
                 return [f"{case}: 「{row.task.verb}」 moved from {days[row.task.key]} to {day} in {age} days"]

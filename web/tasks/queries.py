@@ -77,6 +77,7 @@ class Found:
             if not source.counted_in and not task.verb:
                 is_late = source.late_verb and task.countdown and task.countdown.days < 0
                 fields |= {"verb": source.late_verb, "button": source.late_button, "is_awaited": not is_late}
+            fields["button"] = fields["button"] or fields["verb"].removesuffix("する")
             tasks.append(replace(task, **fields))
         return tasks
 

@@ -3,6 +3,7 @@
 from collections.abc import Callable, Collection, Hashable, Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
 from datetime import date, time
+from enum import Enum, auto
 from functools import reduce
 from operator import attrgetter, or_
 from typing import Any, TypeVar, cast
@@ -26,6 +27,15 @@ USERS_A_DAY = 1000  # whose tasks a process keeps at most
 RETURNED_FIRST: Sequence[Any] = [Case(When(return_reason="", then=1), default=0), "-pk"]
 
 
+class Priority(Enum):
+    """When a task is a row of the home. Until then it lies in a folded line."""
+
+    ORDINARY = auto()  # in the week of its day
+    PROMPT = auto()  # at once, as a legal duty is; with a deadline, in its last seven days
+    REVIEW = auto()  # at once, because somebody waits for the user's review or approval
+    HOUSEKEEPING = auto()  # never, and it has no day
+
+
 @dataclass(frozen=True)
 class Task:
     """One deed. Without a countdown it gets a target day, counted from `since` or else from `day`."""
@@ -46,6 +56,7 @@ class Task:
     case: str = ""  # the key of its case, if not by `case_field`. The tasks of one case are one row of the home
     concerns_head: bool = False  # the head has it at once, although the staff have its source too
     is_unattended: bool = False  # the office has it, because its 課 has no account
+    priority: Priority | None = None  # if not that of its source
 
 
 @dataclass(frozen=True)
@@ -105,7 +116,7 @@ class TaskSource:
     except_roles: Collection[str] = ()
     staff_roles: Collection[str] = (Role.CLERK,)  # to whom the head of their 課 leaves it
 
-    # Format strings over `row`. A detail may end in `{late}`, and the calendar may use `{name}`.
+    # Format strings over `row`. The calendar may use `{name}`.
     name, detail, calendar_name = "{row}", "", "{name}"
     page = ""  # the route of the case's page, where the row has no URL of its own
     due = ""  # the field of its day, which may lie across a relation
@@ -115,9 +126,12 @@ class TaskSource:
     arose: str | BaseExpression | F = ""
     has_further_steps = False  # a step usually leaves its case on the home, so the menu's count stays
     is_last_step = False  # it follows every other task of its case
-    button, form = "開く", ""  # `form`: the route of the form that settles it, if that is not on its page
+    priority = Priority.ORDINARY
+    button = ""  # by default its verb without する
+    form = ""  # the route of the form that settles it, if that is not on its page
     list_url: Any = ""  # the list of all of them
     is_legal = False  # its days are the law's: its rows come first, and the head is reminded too
+    head_action = ""  # of such a source: the action by which the office's head sees its cases
     announces_arrival = True  # a new task notifies whoever has it
     is_urgent = False  # at the next round, even if the day's notice of new tasks has gone out
     calendar: Calendar | None = None
@@ -271,9 +285,8 @@ class TaskSource:
     def line(self, row: Any, **fields: Any) -> Task:
         """The declared task of `row`, but for `fields`."""
         day = fields.setdefault("day", self.day_of(row))
-        late = "　期限を過ぎています" if day and day < self.day else ""
         fields.setdefault("countdown", self.countdown(day) if day and self.counts_down else None)
-        fields.setdefault("detail", self.detail.format(row=row, late=late))
+        fields.setdefault("detail", self.detail.format(row=row))
         if self.form:
             fields.setdefault("step_url", reverse(self.form, args=[row.pk]))
         if "state" not in fields:
@@ -286,7 +299,7 @@ class TaskSource:
         if not oversees or self.is_standing_in or department in {None, *self.user.department_ids_today}:
             return task
         is_late = task.countdown is not None and task.countdown.days < 0
-        return replace(task, verb=late_verb, button="確認", step_url="", is_awaited=not is_late)
+        return replace(task, verb=late_verb, button="状況を確認", step_url="", is_awaited=not is_late)
 
     def entry(self, row: Any, **fields: Any) -> Iterator[Due]:
         """The declared calendar entry of `row`, but for `fields`; none without a day."""

@@ -56,7 +56,7 @@ def panels_of(user: User, today: date, trail: dict[int, object]) -> Panels:
     if Role.OFFICE in user.roles_today:
         totals = _TOTALS.get(today, partial(_totals, today), trail)
         panels.figures = tuple(Figure(_LABELS[page], totals[page]) for page in _LABELS if rules.may(user, page))
-        panels.report_year = year if rules.may(user, "annual_report") else None
+        panels.report_year = year - 1 if rules.may(user, "annual_report") else None
     if rules.may(user, "change_list"):
         panels.searches_history = True
         panels.trail_check = _CHECK.get(None, TrailCheck.objects.last, trail)

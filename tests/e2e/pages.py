@@ -120,6 +120,7 @@ EXCUSED = {
     "view_redaction": "opens to who uploaded the file: test_redaction.py",
     "flatten_copy": "answers a POST and leads to the job",
     "copy_page": "a picture",
+    "dismiss_welcome": "answers a POST and leads to the home",
     "end_sessions": "answers a POST and leads to the settings of signing in",
     "occurrence_echo": "a fragment beside the date of an incident",
     "date_echo": "a fragment beside a field; the pages with dates are opened with theirs",

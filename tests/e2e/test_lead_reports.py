@@ -22,7 +22,7 @@ def test_the_yearly_report_is_issued_in_four_pages(ward, is_asked):
     assert YearlyTable.objects.of_year(year).issued_on is None
     page = ward.window("kokai-tanto")
     walk = Walk(page)
-    walk.start("運用状況を作成")
+    walk.start("前年度の運用状況")
     ward.picture(page, "report-steps")
     walk.next("一覧を公表して運用状況の決裁依頼" if is_asked else "事故の年度別一覧を公表")
     heads = approve(ward, walk) if is_asked else 0

@@ -64,7 +64,7 @@ def test_a_town_issues_its_first_annual_report_within_six_pages_and_finds_it_on_
     start.next("この内容で開始")
 
     walk = Walk(page)
-    walk.start("運用状況を作成")
+    walk.start("前年度の運用状況")
     figures = {"開示等請求の件数": 4, "開示等請求の請求者数": 3, "審査請求の件数": 0, "業務の登録数": 212}
     figures |= {"個人情報ファイルの登録数": 48, "公表しているファイル数": 31, "事故の件数": 1, "漏えい等報告の件数": 0}
     for label, number in figures.items():

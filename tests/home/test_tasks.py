@@ -150,8 +150,8 @@ def test_no_legal_deadline_within_a_week_is_folded_shared_or_cut_off(inbox, code
 
 
 def test_what_has_no_room_is_counted_and_hides_no_other_source(inbox):
-    own = inbox(source("referrals", range(-9, 0)), source("drafts", [2]), room=4).own
-    assert ([row.source.code for row in own.rows], own.more, own.total) == (["referrals"] * 3 + ["drafts"], 6, 10)
+    own = inbox(source("referrals", range(-9, 0)), source("measures", range(-9, 0)), source("drafts", [2]), room=12).own
+    assert (len(own.rows), own.rows[-1].source.code, own.more, own.total) == (12, "drafts", 7, 19)
 
 
 def test_what_others_owe_is_folded_until_it_is_late_and_then_a_reminder(inbox):

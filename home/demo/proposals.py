@@ -6,7 +6,7 @@ from typing import Any
 
 from common.wareki import PartialDate
 from history.writing import SYSTEM
-from home.demo.registers import GROUND_REASON, PROTECTION
+from home.demo.registers import GROUND_REASON, PROTECTION, categories
 from home.demo.scenario import ACTION, Scenario, token
 from organization.charge_holders import holders
 from organization.demo import SAMPLE
@@ -46,7 +46,10 @@ def load_proposals(scenario: Scenario) -> list[Proposal]:
 
 
 def _load(scenario: Scenario, item: Mapping[str, Any]) -> Proposal:
-    proposal, stage = _draft(scenario, item), item["stage"]
+    stage = item["stage"]
+    if stage == "submitted":
+        return _submit(scenario, item)
+    proposal = _draft(scenario, item)
     if stage != "draft":
         steps.request_approval(proposal, actor=SYSTEM)
     if stage not in {"draft", "awaiting_head"}:
@@ -57,6 +60,19 @@ def _load(scenario: Scenario, item: Mapping[str, Any]) -> Proposal:
     if stage in {"accepted", "scheduled"}:
         settling.accept_proposal(proposal, actor=SYSTEM, routes=dict.fromkeys(proposal.records(), Route.REPORT))
     return proposal
+
+
+def _submit(scenario: Scenario, item: Mapping[str, Any]) -> Proposal:
+    """A visitor reviews these first, and the page names who submitted and who approved them."""
+    activity = scenario.activity(item["business"])
+    day = scenario.ago(item["days"])
+    with scenario.acting(Role.CLERK, day, activity.department) as clerk:
+        proposal = _draft(scenario, item)
+        (record,) = proposal.records()
+        drafting.edit_record(record, values=categories(activity), lock=record.lock, actor=clerk)
+        steps.request_approval(proposal, actor=clerk)
+    with scenario.acting(Role.HEAD, day, activity.department, hour=14) as head:
+        return steps.approve_proposal(proposal, actor=head, on=day)
 
 
 def _draft(scenario: Scenario, item: Mapping[str, Any]) -> Proposal:

@@ -141,7 +141,8 @@ def _refer(scenario: Scenario, case: DisclosureRequest, item: Mapping[str, Any],
         return
     referral, day = case.referrals.get(), scenario.ago(item["days"] - 12)
     ground = Ground.objects.get(code="78-1-2")
-    found = Found(f"{MARK}{item['subject']}", 4, [Held(f"{MARK}同席者の氏名", ground.words, ground)])
+    reason = f"{MARK}相談に同席した方の氏名であり、開示すると、請求者以外の特定の個人が識別されるため"
+    found = Found(f"{MARK}{item['subject']}", 4, [Held(f"{MARK}同席者の氏名", reason, ground)])
     referring.answer_referral(
         referral, is_held=True, found=[found], opinion="", lock=referral.lock, on=day, actor=SYSTEM
     )

@@ -44,6 +44,16 @@ def follow(target):
     keyboard.loaded(page)
 
 
+def home_link(page, name, exact=False):
+    """The home's first link of this name. Where only a folded line has it, that line is opened."""
+    keyboard.loaded(page)
+    links = page.get_by_role("main").get_by_role("link", name=name, exact=exact)
+    folded = page.locator(".later:not([open])").filter(has=page.locator("a", has_text=name))
+    if not links.count() and folded.count():
+        folded.first.locator("summary").first.click()
+    return links.first
+
+
 class Walk:
     """Opens `start`, if any, as the first screen. A redirect or a desk's swap is one; a download is none."""
 
@@ -70,7 +80,7 @@ class Walk:
 
     def start(self, name):
         """Follow the link of this name on the home page."""
-        follow(self.page.get_by_role("main").get_by_role("link", name=name).first)
+        follow(home_link(self.page, name))
 
     def next(self, label):
         """Press the page's only primary button, which must read `label`, and wait for the page that it leads to."""

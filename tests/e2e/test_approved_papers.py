@@ -19,7 +19,7 @@ from printing.prose.filling import TO_FILL
 from tests.dispatches.desk import TODAY, choose
 from tests.e2e import test_request_case as request
 from tests.e2e.filing import field, heading, unfolded
-from tests.e2e.leading import Walk, follow
+from tests.e2e.leading import Walk, follow, home_link
 from tests.e2e.rows import add_row
 from tests.e2e.test_incident_case import say_what_happened
 from tests.printing.papers import fold, text_of
@@ -162,7 +162,7 @@ def test_a_parents_request_to_two_organs_goes_through_a_partly_won_appeal_to_the
 
 def answer(page, title, document):
     page.goto("/")
-    page.get_by_role("link", name=title, exact=True).click()
+    home_link(page, title, exact=True).click()
     request.press(page, "回答")
     page.get_by_label("保有している", exact=True).check()
     part = "同席した親族の氏名および相談員の氏名"

@@ -95,14 +95,13 @@ def test_each_of_the_auditors_five_questions_takes_at_most_three_pages(ward):
         follow(main.get_by_role("button", name="絞り込む").first)
         expect(main.locator(f"a[href='{first}']")).to_be_visible()
     with question():  # what one user did last month
-        walk.start("変更履歴")
+        follow(main.get_by_role("button", name="変更履歴を検索"))
         page.get_by_text("検索条件", exact=True).click()
         for label, text in {"操作者": "kokai-tanto", "開始日": last.replace(day=1), "終了日": last}.items():
             page.get_by_role("search", name="変更履歴").get_by_label(label, exact=True).fill(str(text))
         walk.next("絞り込む")
         expect(main.get_by_role("row").filter(has_text="先月直した目的")).to_be_visible()
     with question():  # what took effect without a second person
-        walk.start("変更履歴")
         walk.start("監査で確認する操作")
         expect(main.get_by_role("heading", name="別の職員の確認を経ていない操作")).to_be_visible()
     with question():  # the evidence of one record

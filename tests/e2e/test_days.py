@@ -75,7 +75,7 @@ def test_the_head_sends_a_file_back_approves_it_when_it_comes_again_and_looks_ah
     page = ward.window()
     sign_in(page, "shuno-kacho")
     waiting = task_row(page, COLLECTION_TITLE).filter(has_text="案件を承認する")
-    expect(waiting.get_by_role("link").last).to_have_accessible_name(f"確認 ：{COLLECTION_TITLE}")
+    expect(waiting.get_by_role("link").last).to_have_accessible_name(f"承認 ：{COLLECTION_TITLE}")
 
     open_waiting(page, COLLECTION_TITLE)
     page.get_by_role("link", name="軽自動車税に関する業務", exact=True).click()

@@ -11,7 +11,7 @@ from files.services import content_of
 from incidents.models import Incident
 from tests.dispatches.desk import choose
 from tests.e2e.filing import field
-from tests.e2e.leading import Walk, follow
+from tests.e2e.leading import Walk
 from tests.printing.papers import fold, text_of
 
 TITLE, NOTE = "滞納者一覧のメール誤送信（見本）", "滞納者の一覧を、別の事業者にメールで送ってしまった。"
@@ -44,7 +44,7 @@ def report(walk):
 def visit(walk):
     """From the home page to the incident, by its task."""
     walk.page.goto("/")
-    follow(walk.page.get_by_role("main").get_by_role("link", name=TITLE).first)
+    walk.start(TITLE)
 
 
 def fill(walk, **texts):

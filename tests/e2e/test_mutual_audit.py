@@ -11,6 +11,7 @@ from common.wareki import format_date
 from files.services import content_of
 from tests.audits.factories import picture
 from tests.e2e.filing import field, heading
+from tests.e2e.leading import home_link
 from tests.printing.papers import fold, text_of
 
 pytestmark = pytest.mark.sweep
@@ -46,7 +47,7 @@ def plan(page):
 def write_up(page):
     """The auditor finds the audit on the own first page, and one thing that is not done."""
     page.goto("/")
-    page.get_by_role("main").get_by_role("link", name=AUDIT).first.click()
+    home_link(page, AUDIT).click()
     page.get_by_role("link", name="結果を入力").click()
     field(page, "監査実施日").fill(format_date(timezone.localdate()))
     for mark in "アイウエオカキクケコサシスセソタ":
@@ -62,7 +63,7 @@ def write_up(page):
 def put_right(page):
     """The department reports from its first page, with a picture as its proof."""
     page.goto("/")
-    page.get_by_role("main").get_by_role("link", name=FINDING, exact=True).click()
+    home_link(page, FINDING, exact=True).click()
     page.get_by_role("link", name="改善を報告").click()
     field(page, "改善の内容").fill("課内研修を行った。")
     field(page, "改善した日").fill(format_date(timezone.localdate()))
@@ -96,7 +97,7 @@ def test_an_audit_goes_from_the_plan_to_the_council(ward):
     press(office, "結果を確定")
     put_right(audited)
     office.goto("/")
-    office.get_by_role("main").get_by_role("link", name=FINDING, exact=True).click()
+    home_link(office, FINDING, exact=True).click()
     press(office, "改善を確認")
     expect(office.locator(".chip", has_text="改善済").first).to_be_visible()
     tell_the_council(office)

@@ -9,7 +9,7 @@ from playwright.sync_api import expect
 from tests.disclosures.factories import PERSON as SAMPLE
 from tests.disclosures.factories import SUBJECT
 from tests.e2e.filing import field, heading
-from tests.e2e.leading import Walk, follow
+from tests.e2e.leading import Walk, follow, home_link
 
 PERSON = SAMPLE | {"name": "見本　はるか"}  # nobody of the demo ward, whom the office would be asked about
 TITLE = "健康相談票（見本）"
@@ -55,7 +55,7 @@ def refer(page):
 def answer(page, title, is_held, ground="　文例：他の個人の氏名など", reason="相談に同席した親族の氏名です。"):
     """From a department's home to its answer; it learns whose records they are only by asking."""
     page.goto("/")
-    page.get_by_role("link", name=title, exact=True).click()
+    home_link(page, title, exact=True).click()
     expect(page.get_by_text(SUBJECT)).to_be_visible()
     assert not [words for words in PERSON.values() if words in page.content()]
     press(page, "回答")
@@ -158,6 +158,7 @@ def test_a_request_is_extended_and_then_withdrawn(ward):
     expect(deadline).not_to_have_text(before)
     office.get_by_text("事情が変わったとき").click()
     office.get_by_role("link", name="取下げ").click()
+    field(office, "保存年限（年）").fill("")  # with it, the withdrawal would close the request too
     press(office, "取下げを登録")
     expect(office.locator(".head .chip")).to_have_text("取下げ")
     expect(office.locator("main .btn-p")).to_have_text(["終了"])

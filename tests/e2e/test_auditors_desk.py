@@ -96,7 +96,6 @@ def test_each_of_the_auditors_five_questions_takes_at_most_three_pages(ward):
         expect(main.locator(f"a[href='{first}']")).to_be_visible()
     with question():  # what one user did last month
         follow(main.get_by_role("button", name="変更履歴を検索"))
-        page.get_by_text("検索条件", exact=True).click()
         for label, text in {"操作者": "kokai-tanto", "開始日": last.replace(day=1), "終了日": last}.items():
             page.get_by_role("search", name="変更履歴").get_by_label(label, exact=True).fill(str(text))
         walk.next("絞り込む")

@@ -90,7 +90,7 @@ def _form(code: str, number: str, title: str, day: date) -> Destination:
 
 def _pages() -> Iterator[Destination]:
     for entry in MENU:
-        for action in entry.pages + entry.others:
+        for action in entry.all_pages:
             page, label = PAGES[action], localize(RULES[action].label)
             link = Link(page.label, url_of(page.route or action), (action,))
             yield Destination(Kind.PAGE, link, entry.label, (page.short, label), (entry.label,))

@@ -1,16 +1,14 @@
 """The main menu (主なメニュー): its seven entries, the pages under each, and which pages belong to a list.
 
-An app's urls.py says the latter with `in_menu`.
+An app's urls.py says the latter with `in_menu`. `web.role_menus` picks the pages of each role.
 """
 
 from collections import defaultdict
-from dataclasses import dataclass, replace
-from functools import cache
+from dataclasses import dataclass
 
 from django.urls import URLPattern, get_resolver
 
 from organization.models import Role
-from organization.modules import names_off
 from organization.permissions import RULES
 
 _ENTRIES_OF: dict[str, list[str]] = defaultdict(list)
@@ -35,6 +33,14 @@ class Entry:
     pages: tuple[str, ...]
     others: tuple[str, ...] = ()  # folded under その他の一覧
 
+    @property
+    def all_pages(self) -> tuple[str, ...]:
+        return self.pages + self.others
+
+    @property
+    def has_one_page(self) -> bool:
+        return len(self.all_pages) == 1
+
 
 def in_menu(entries: str, *patterns: URLPattern) -> list[URLPattern]:
     """`patterns`, whose pages mark the list of this action as current; of several, the first that a user has."""
@@ -45,10 +51,11 @@ def in_menu(entries: str, *patterns: URLPattern) -> list[URLPattern]:
 
 def entries_of(page: str) -> set[str]:
     """The actions of the lists that the route `page` belongs to."""
-    return set(_lists_of(page))
+    return set(lists_of(page))
 
 
-def _lists_of(page: str) -> list[str]:
+def lists_of(page: str) -> list[str]:
+    """`page` itself, then its lists in the order of `in_menu`."""
     get_resolver().url_patterns  # noqa: B018  imports the URLconf, which calls `in_menu`
     return [page, *_ENTRIES_OF.get(page, ())]
 
@@ -117,7 +124,7 @@ PAGES = {
 }
 
 _KINDS = ("outsourcing_list", "linkage_list", "out_of_purpose_list", "provision_list")
-_WARD_WIDE = ("activity_list", "personal_file_list", *_KINDS)  # lists in which a department sees the others' rows too
+REGISTERS = ("activity_list", "personal_file_list", *_KINDS)  # lists in which a department sees the others' rows too
 _CHECKS = ("safeguard_board", "assessed_work_list", "audit_list", "finding_list", "training_list")
 
 MENU = (
@@ -126,7 +133,7 @@ MENU = (
         "台帳・手続",
         "台帳",
         "docs",
-        ("proposal_list", *_WARD_WIDE),
+        ("proposal_list", *REGISTERS),
         ("partner_list", "supervision_list", "inspection_list", "misfit_list", "flow_map"),
     ),
     Entry("開示等請求", "請求", "key", ("request_list", "referral_list", "request_figures", "check_redaction")),
@@ -142,7 +149,7 @@ MENU = (
         "点検・報告",
         "点検",
         "shield",
-        (*_CHECKS, "annual_report", "survey_list", "survey_sheet_list", "change_list"),
+        ("change_list", *_CHECKS, "annual_report", "survey_list", "survey_sheet_list"),
         ("site_status", "matter_list", "dispatch_list", "disposal_list", "look_list", "trail_check_list", "role_list"),
     ),
     Entry(
@@ -151,11 +158,11 @@ MENU = (
         "cols",
         (
             "first_steps",
+            "master_list",
             "department_list",
             "people_list",
             "layout_list",
             "import_list",
-            "master_list",
             "choose_modules",
         ),
         ("access_change_list", "system_state", "job_list", "admin"),
@@ -163,31 +170,6 @@ MENU = (
 )
 
 
-@cache
-def menu_of(roles: frozenset[str], off: frozenset[str] = frozenset()) -> tuple[Entry, ...]:
-    """The entries of these roles, each with the pages that they may open while the modules `off` are."""
-
-    def allowed(pages: tuple[str, ...]) -> tuple[str, ...]:
-        return tuple(page for page in pages if roles & RULES[page].grants.keys() and page not in names_off(off))
-
-    menu = []
-    for entry in MENU:
-        pages, others = allowed(entry.pages), allowed(entry.others)
-        if not pages or len(others) == 1:  # a fold would save no line
-            pages, others = pages + others, ()
-        if pages:
-            label = "・".join(word for word in entry.label.split("・") if word not in names_off(off)) or entry.label
-            short = label if entry.short in names_off(off) else entry.short
-            menu.append(replace(entry, label=label, short=short, pages=pages, others=others))
-    return tuple(menu)
-
-
 def query_of(page: str, roles: frozenset[str]) -> str:
     """What the menu's link to a page asks for: a department begins with its own rows."""
-    return "?own=1" if page in _WARD_WIDE and roles <= {Role.CLERK, Role.HEAD} else ""
-
-
-def current_page(menu: tuple[Entry, ...], route: str) -> str:
-    """The page of `menu` that `route` is, or else belongs to; "" if there is none."""
-    pages = [page for entry in menu for page in entry.pages + entry.others]
-    return next((page for page in _lists_of(route) if page in pages), "")
+    return "?own=1" if page in REGISTERS and roles <= {Role.CLERK, Role.HEAD} else ""

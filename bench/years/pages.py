@@ -1,4 +1,4 @@
-"""Lists the pages of daily work: each role's menu and searches, and the office's desks."""
+"""Lists the pages of daily work: each role's lists and searches, and the office's desks."""
 
 from collections.abc import Callable, Iterator
 from dataclasses import dataclass
@@ -17,6 +17,7 @@ from organization.models import User
 from records.models import OutsourcingVersion, Proposal
 from records.states import Status
 from web import menu
+from web.role_menus import allowed_pages
 
 OFFICE = "kokai-tanto"
 CLERK = "shuno-tanto"
@@ -53,13 +54,12 @@ def visits() -> list[Visit]:
 
 def _of_role(username: str) -> Iterator[Visit]:
     roles = frozenset(User.objects.get(username=username).roles_today)
-    for entry in menu.menu_of(roles):
-        for action in entry.pages + entry.others:
-            page = menu.PAGES[action]
-            url = reverse(page.route or action) + menu.query_of(action, roles)
-            if action in ("home", "due_calendar"):
-                yield Visit(f"{page.label}：その日の初回", username, url, Memo.forget_all)
-            yield Visit(page.label, username, url)
+    for action in allowed_pages(roles):
+        page = menu.PAGES[action]
+        url = reverse(page.route or action) + menu.query_of(action, roles)
+        if action in ("home", "due_calendar"):
+            yield Visit(f"{page.label}：その日の初回", username, url, Memo.forget_all)
+        yield Visit(page.label, username, url)
     yield Visit("検索", username, reverse("search", query={"q": _WORD}))
 
 

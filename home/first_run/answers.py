@@ -8,7 +8,7 @@ from dispatches.models import Mode
 from organization import modules
 from organization.models import Role
 from records.sheets.kinds import KINDS as RECORD_KINDS
-from web.menu import menu_of
+from web.role_menus import menu_of
 
 # By answer: its label, and the modules that it switches on.
 DUTIES = {

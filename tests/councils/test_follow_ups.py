@@ -15,16 +15,17 @@ from councils.follow_ups.services import (
     create_followup,
     report_followup,
 )
+from councils.meetings.services.outcomes import record_outcome
 from councils.minutes.services.minutes import begin_minutes
 from councils.minutes.services.utterances import add_utterance
-from councils.models import FollowUp, FollowUpKind, FollowUpStatus
+from councils.models import FollowUp, FollowUpKind, FollowUpStatus, Result
 from history.writing import SYSTEM
 from organization import rules
 from organization.models import Role
 from tests.councils.factories import meeting_of
-from tests.councils.sittings import sitting
+from tests.councils.sittings import consulted, sitting
 from tests.organization.factories import DepartmentFactory, person
-from tests.records.factories import submitted
+from tests.records.factories import accepted, submitted
 from tests.wards import shared
 
 pytestmark = pytest.mark.django_db
@@ -69,6 +70,22 @@ def test_the_owing_department_answers_and_another_does_not(meeting):
     assert (empty.status_code, FollowUp.objects.get().status) == (422, "open")
     assert own.post(address, {"answer": "誓約書をとりました。", "lock": row.lock}).status_code == 303
     assert FollowUp.objects.get().status == "answered"
+
+
+@pytest.mark.parametrize("result", [Result.CONDITIONAL, Result.CONTINUED])
+def test_a_clerk_reads_on_the_filing_what_the_council_said_and_what_is_owed(meeting, result):
+    proposal = accepted()
+    item = consulted(meeting, proposal)
+    said = {"conditions": "記録を毎月点検すること。", "opinion": "周知に努めること。"}
+    said = said if result == Result.CONDITIONAL else {}
+    record_outcome(item, result=result, actor=SYSTEM, **said)
+    owed = promised(meeting, item=item, department=proposal.department)
+    answer_followup(promised(meeting, item=item, task="件数の確認"), answer="12件でした。", lock=0, actor=SYSTEM)
+    promised(meeting, task="別の議題の約束")
+    page = signed_in(Role.CLERK, proposal.department).get(proposal.get_absolute_url()).text
+    wanted = [*said.values(), f'{owed.get_absolute_url()}">{owed.task}', "12件でした。"]
+    assert [words for words in wanted if words not in page] == []
+    assert "別の議題の約束" not in page
 
 
 def test_two_answers_at_once_do_not_lose_one(meeting):

@@ -65,9 +65,12 @@ def open_from_the_menu(page: Page, label: str) -> None:
     """Through its entry to the page of that name, which then says that it is the present one."""
     menu = page.get_by_role("navigation", name="主なメニュー")
     action = next(action for action, one in PAGES.items() if one.label == label)
-    entry = next(entry for entry in MENU if action in entry.pages + entry.others)
+    entry = next(entry for entry in MENU if action in entry.all_pages)
     with page.expect_event("domcontentloaded"):
-        menu.locator(f"a.entry[title^='{entry.label}']").click()
+        menu.locator(f"a.entry[title^='{entry.label[:2]}']").click()  # a department's 事故 has no 苦情
+    if not menu.locator(".pages").count():  # the entry's only page
+        expect(heading(page)).to_contain_text(label)
+        return
     line = menu.locator(".pages").get_by_text(PAGES[action].short or label, exact=True)
     if not line.get_attribute("aria-current"):
         if not line.is_visible():

@@ -7,6 +7,8 @@ from organization.permissions import RULES
 from web.menu import PAGES
 
 ENTRIES, UNDER = "//nav[@id='menu']/ul/li/a", "//nav[@id='menu']//div[@class='pages']//a"
+MARKED, CRUMBS = "//nav[@id='menu']//a[@aria-current='page']/@href", "//ol[@class='crumb']//a/@href"
+RELATED = "//nav[@aria-labelledby='related-pages']/a/@href | //main//a/@href[$findings and . = $findings]"
 # The button that adds a row, by list.
 NEW = {
     "proposal_list": "create_proposal",
@@ -31,21 +33,34 @@ NEW = {
 
 
 def assert_menu_leads_to_every_list(role, answers):
-    """The entries lead to each list of `role`, which is marked and has its new button. `answers`: by address."""
+    """The menu or a parent leads to each list of `role`, with its mark and new button. `answers`: by address."""
 
     def opened(url):
         answer = answers[url.removesuffix("?own=1")]
         assert answer.status_code == 200, url
         return html.fromstring(answer.text)
 
-    pages = {}
+    pages, audits = {}, reverse("audit_list")
     for entry in opened("/").xpath(f"{ENTRIES}/@href"):
-        for url in opened(entry).xpath(f"{UNDER}/@href"):
+        for url in opened(entry).xpath(f"{UNDER}/@href") or [entry]:
             page = pages[url.removesuffix("?own=1")] = opened(url)
             if url != reverse("admin:index"):
                 assert page.xpath(f"{ENTRIES}[@aria-current]/@href") == [entry]
-                assert page.xpath(f"{UNDER}[@aria-current]/@href") == [url]
-    assert set(pages) == {reverse(page.route or name) for name, page in PAGES.items() if role in RULES[name].grants}
+                assert page.xpath(MARKED) == [url]
+    waiting = list(pages)
+    while waiting:
+        parent = waiting.pop()
+        for url in pages[parent].xpath(RELATED, findings=reverse("finding_list") if parent == audits else ""):
+            assert url not in pages
+            page = pages[url] = opened(url)
+            waiting.append(url)
+            if url != reverse("admin:index"):
+                assert [one.removesuffix("?own=1") for one in page.xpath(CRUMBS)[-1:]] == [parent], url
+                assert page.xpath(MARKED) == pages[parent].xpath(MARKED)
+    jobs = opened(reverse("notice_list")).xpath("//main//a/@href[. = $url]", url=reverse("job_list"))
+    assert {*pages, *jobs} == {
+        reverse(page.route or name) for name, page in PAGES.items() if role in RULES[name].grants
+    }
     for name, action in NEW.items():
         if role in RULES[name].grants:
             found = opened(reverse(name)).xpath("//main//a[starts-with(@href, $url)]", url=reverse(action))

@@ -1,28 +1,70 @@
-"""The menu: how long it is, that it has every list, and what it marks. Its pages: tests/web/menus.py."""
+"""The menu: what each role has, that the other lists are reached, and what it marks. Its pages: tests/web/menus.py."""
 
 from itertools import combinations
 
-from organization.models import Role
+import pytest
+
+from organization.modules import all_modules, with_dependants
 from organization.permissions import RULES
-from web.menu import PAGES, current_page, entries_of, menu_of
+from organization.roles import Post, Role
+from web.menu import PAGES, entries_of
+from web.navigation import place_of
+from web.role_menus import allowed_pages, menu_of
 
 ROLES = [role for role in Role if role != Role.SYSTEM]
+OF_DEPARTMENT = "ホーム 台帳・手続 開示等請求 事故 点検・報告"
+OF_OFFICE = "ホーム 台帳・手続 開示等請求 事故・苦情 審議会 点検・報告"
 
 
-def test_any_roles_together_reach_each_of_their_lists_once_through_seven_entries_at_most():
-    for roles in (roles for size in range(1, len(ROLES) + 1) for roles in combinations(ROLES, size)):
-        allowed = [action for action in PAGES if RULES[action].grants.keys() & roles]
-        menu = menu_of(frozenset(roles))
-        assert sorted(page for entry in menu for page in entry.pages + entry.others) == sorted(allowed), roles
-        assert len(menu) <= 7
+def lines(roles, off=frozenset()):
+    return [page for entry in menu_of(frozenset(roles), off) for page in entry.all_pages]
 
 
-def test_a_page_marks_the_list_that_it_belongs_to():
-    office, clerk = (menu_of(frozenset([role])) for role in (Role.OFFICE, Role.CLERK))
-    assert [current_page(menu, "answer_survey") for menu in (office, clerk)] == ["survey_list", "survey_sheet_list"]
-    assert [current_page(office, route) for route in ("edit_training", "finding_list", "manual")] == [
-        "training_list",
-        "finding_list",
-        "",
-    ]
+def unreached(roles, off=frozenset()):
+    roles, listed = frozenset(roles), lines(roles, off)
+    assert set(listed) <= set(allowed_pages(roles, off))
+    lost = {page for page in allowed_pages(roles, off) if place_of(page, roles, off).current not in listed}
+    return lost - {"job_list"}  # under お知らせ
+
+
+@pytest.mark.parametrize(
+    ("roles", "entries", "count"),
+    [
+        ([Role.CLERK], OF_DEPARTMENT, 13),
+        ([Role.HEAD], OF_DEPARTMENT, 13),
+        ([Role.OFFICE], f"{OF_OFFICE} 設定", 28),
+        ([Role.HEAD, Post.OFFICE_HEAD], OF_OFFICE, 17),
+        ([Role.OFFICE, Role.HEAD, Role.ADMIN], f"{OF_OFFICE} 設定", 32),  # a town's only officer
+        ([Role.IT], "ホーム 台帳・手続 点検・報告 設定", 14),
+        ([Role.SECRETARIAT], "ホーム 台帳・手続 審議会", 9),
+        ([Role.AUDITOR], "ホーム 台帳・手続 開示等請求 事故・苦情 点検・報告", 19),
+        ([Role.ADMIN], "ホーム 設定", 11),
+    ],
+)
+def test_a_menu_has_what_its_roles_use(roles, entries, count):
+    assert [entry.label for entry in menu_of(frozenset(roles))] == entries.split()
+    assert len(lines(roles)) == count
+
+
+def test_two_roles_together_reach_each_of_their_lists():
+    for roles in [*combinations(ROLES, 2), (Role.HEAD, Post.OFFICE_HEAD), ROLES]:
+        assert not unreached(roles), roles
+
+
+def test_a_module_that_is_off_strands_no_list_and_adds_no_entry():
+    codes = set(all_modules())
+    for off in map(with_dependants, [*({code} for code in codes), *(codes - {code} for code in codes)]):
+        for role in (Role.OFFICE, Role.CLERK):
+            assert not unreached([role], off), (role, off)
+        assert {entry.label for entry in menu_of(frozenset([Role.CLERK]), off)} <= set(OF_DEPARTMENT.split())
+
+
+def test_a_page_marks_the_line_from_which_it_is_reached():
+    for role, route, line in [
+        (Role.SECRETARIAT, "view_followup", "followup_list"),
+        (Role.OFFICE, "view_followup", "meeting_list"),
+        (Role.CLERK, "view_followup", "proposal_list"),
+        (Role.OFFICE, "manual", ""),
+    ]:
+        assert place_of(route, frozenset([role])).current == line
     assert {name for page in RULES for name in entries_of(page) - {page}} <= set(PAGES)

@@ -2,7 +2,7 @@
 
 from dataclasses import dataclass
 
-from django.db.models import Q, QuerySet
+from django.db.models import Exists, OuterRef, Q, QuerySet
 from django.template.loader import render_to_string
 from django.utils.safestring import SafeString, mark_safe
 
@@ -27,6 +27,7 @@ _BEFORE = {Status.DRAFT, Status.AWAITING_HEAD, Status.SUBMITTED, Status.ACCEPTED
 class ItemMention:
     item: AgendaItem
     letters: list[CouncilLetter]
+    follow_ups: list[FollowUp]
 
     @property
     def outcome(self) -> Outcome | None:
@@ -102,11 +103,19 @@ def _notes(condition: Q, proposal_key: int) -> SafeString:
 def _mentions(rows: QuerySet[AgendaItem]) -> list[ItemMention]:
     """A letter stands at the item from which it was drafted."""
     rows = rows.filter(is_removed=False).exclude(meeting__status=MeetingStatus.CANCELLED)
-    items = list(
-        rows.select_related("meeting__body", "consultation", "block", "outcome").order_by("meeting__held_on", "pk")
-    )
+    rows = rows.select_related("meeting__body", "consultation", "block", "outcome").order_by("meeting__held_on", "pk")
+    raised = FollowUp.objects.exclude(status=FollowUpStatus.DROPPED).select_related("department")
+    items = list(rows.annotate(has_follow_ups=Exists(raised.filter(item=OuterRef("pk")))))
+    follow_ups = list(raised.filter(item__in=[item.pk for item in items if item.has_follow_ups]))  # mostly no query
     letters = list(CouncilLetter.objects.in_force().filter(item__in=[item for item in items if item.consultation_id]))
-    return [ItemMention(item, [letter for letter in letters if letter.item_id == item.pk]) for item in items]
+    return [
+        ItemMention(
+            item,
+            [letter for letter in letters if letter.item_id == item.pk],
+            [follow_up for follow_up in follow_ups if follow_up.item_id == item.pk],
+        )
+        for item in items
+    ]
 
 
 def owed(user: User, proposal: Proposal) -> SafeString:

@@ -125,6 +125,7 @@ PAGES = {
 
 _KINDS = ("outsourcing_list", "linkage_list", "out_of_purpose_list", "provision_list")
 REGISTERS = ("activity_list", "personal_file_list", *_KINDS)  # lists in which a department sees the others' rows too
+TRAIL_LISTS = ("look_list", "trail_check_list", "role_list")
 _CHECKS = ("safeguard_board", "assessed_work_list", "audit_list", "finding_list", "training_list")
 
 MENU = (
@@ -149,8 +150,8 @@ MENU = (
         "点検・報告",
         "点検",
         "shield",
-        ("change_list", *_CHECKS, "annual_report", "survey_list", "survey_sheet_list"),
-        ("site_status", "matter_list", "dispatch_list", "disposal_list", "look_list", "trail_check_list", "role_list"),
+        ("change_list", *_CHECKS, "annual_report", "survey_sheet_list"),
+        ("survey_list", "site_status", "matter_list", "dispatch_list", "disposal_list", *TRAIL_LISTS),
     ),
     Entry(
         "設定",

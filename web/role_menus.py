@@ -6,7 +6,7 @@ from functools import cache
 from organization.modules import names_off
 from organization.permissions import RULES
 from organization.roles import Post, Role
-from web.menu import MENU, PAGES, REGISTERS, Entry
+from web.menu import MENU, PAGES, REGISTERS, TRAIL_LISTS, Entry
 
 _FILINGS = {"proposal_list", *REGISTERS}
 _CASES = {"request_list", "incident_list", "complaint_list"}
@@ -14,14 +14,15 @@ _SETTINGS = {"master_list", "department_list", "people_list", "layout_list", "im
 _OF_DEPARTMENT = {*_FILINGS, "request_list", "referral_list", "incident_list", "safeguard_board"}
 _OF_OFFICE = {*_FILINGS, *_CASES, "meeting_list", "safeguard_board", "audit_list", "annual_report", "dispatch_list"}
 _LOOKUPS = {"partner_list", "flow_map", "assessed_work_list"}
-_TRAIL = {"change_list", "look_list", "trail_check_list", "role_list"}
+_OCCASIONAL = {"check_redaction", "member_list", "precedent_list", "survey_list", "matter_list"}
+_TRAIL = {"change_list", *TRAIL_LISTS}
 _COUNCIL = {"meeting_list", "followup_list", "member_list", "precedent_list", "criterion_list", "amendment_list"}
 
 # What a role opens of its own accord, beside ホーム. A list to which a task leads needs no line.
 _USED: dict[str, set[str]] = {
     Role.CLERK: _OF_DEPARTMENT,
     Role.HEAD: _OF_DEPARTMENT,
-    Role.OFFICE: {*_OF_OFFICE, *_SETTINGS, *_LOOKUPS, "check_redaction", "member_list", "precedent_list"},
+    Role.OFFICE: {*_OF_OFFICE, *_SETTINGS, *_LOOKUPS, *_OCCASIONAL},
     Post.OFFICE_HEAD: _OF_OFFICE,
     Role.IT: {*_FILINGS, *_LOOKUPS, "safeguard_board", "system_state"},
     Role.SECRETARIAT: {"proposal_list", *_COUNCIL},
@@ -66,7 +67,8 @@ _UNDER_NOTICES = "job_list"  # お知らせ in the top bar leads to it
 @cache
 def menu_of(roles: frozenset[str], off: frozenset[str] = frozenset()) -> tuple[Entry, ...]:
     """The entries of these roles, each with the pages that they use while the modules `off` are."""
-    used, allowed = _used_by(roles), allowed_pages(roles, off)
+    used = _used_by(roles)
+    allowed = allowed_pages(roles, off)
     # A page whose parent is switched off takes a line itself.
     listed = set(allowed) - parents_of(roles, off).keys() - {_UNDER_NOTICES}
     hidden_words = names_off(off) | (set() if "complaint_list" in allowed else {"苦情"})
@@ -75,7 +77,8 @@ def menu_of(roles: frozenset[str], off: frozenset[str] = frozenset()) -> tuple[E
         pages = tuple(page for page in entry.pages if page in listed)
         others = tuple(page for page in entry.others if page in listed)
         if not pages or len(others) == 1:  # a fold would save no line
-            pages, others = pages + others, ()
+            pages += others
+            others = ()
         if pages and not used.isdisjoint(entry.all_pages):
             label = "・".join(word for word in entry.label.split("・") if word not in hidden_words) or entry.label
             short = label if entry.short in hidden_words else entry.short
@@ -86,7 +89,8 @@ def menu_of(roles: frozenset[str], off: frozenset[str] = frozenset()) -> tuple[E
 @cache
 def parents_of(roles: frozenset[str], off: frozenset[str] = frozenset()) -> dict[str, str]:
     """For each page that these roles may open outside their menu, the page that links to it."""
-    used, allowed = _used_by(roles), allowed_pages(roles, off)
+    used = _used_by(roles)
+    allowed = allowed_pages(roles, off)
     parents = {}
     for page in allowed:
         candidates = [parent for parent in _PARENTS.get(page, ()) if parent in allowed]

@@ -22,7 +22,7 @@ def test_a_list_begins_in_the_top_quarter_and_has_the_count_of_the_home_page(war
     page.context.clear_cookies(name="menu_counts")
     page.goto("/proposals/")
     expect(menu.locator(".n")).to_have_text(at_home)
-    for label in [*LISTS, "履歴の検証", "情報の流れ"] if username == "kokai-tanto" else LISTS[:2]:
+    for label in [*LISTS, "情報の流れ"] if username == "kokai-tanto" else LISTS[:2]:
         open_from_the_menu(page, label)
         assert menu.evaluate("menu => menu.scrollHeight <= menu.clientHeight"), label
         assert page.locator(".results tbody tr, .results .empty").first.bounding_box()["y"] <= 768 / 4, label

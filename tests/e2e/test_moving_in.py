@@ -115,9 +115,13 @@ def open_each(page, part, at):
 
 
 def open_the_menu(page):
-    """Every page under every entry of the menu."""
-    entries = page.locator("#menu .entry").evaluate_all("links => links.map((link) => link.pathname)")
-    assert sum(open_each(page, page.locator("#menu .pages"), at=entry) for entry in entries)
+    """Every page of the menu, and their related pages."""
+    links, addresses = page.locator("#menu a, .related-pages a"), ["/"]
+    for address in addresses:  # grows on the way
+        assert page.goto(address).ok, address
+        found = links.evaluate_all("links => links.map((link) => link.pathname)")
+        addresses.extend(sorted(set(found) - set(addresses)))
+    assert len(addresses) > 7
 
 
 def sign_in(city, username, password):

@@ -32,9 +32,9 @@ def unreached(roles, off=frozenset()):
     [
         ([Role.CLERK], OF_DEPARTMENT, 13),
         ([Role.HEAD], OF_DEPARTMENT, 13),
-        ([Role.OFFICE], f"{OF_OFFICE} 設定", 28),
+        ([Role.OFFICE], f"{OF_OFFICE} 設定", 30),
         ([Role.HEAD, Post.OFFICE_HEAD], OF_OFFICE, 17),
-        ([Role.OFFICE, Role.HEAD, Role.ADMIN], f"{OF_OFFICE} 設定", 32),  # a town's only officer
+        ([Role.OFFICE, Role.HEAD, Role.ADMIN], f"{OF_OFFICE} 設定", 34),  # a town's only officer
         ([Role.IT], "ホーム 台帳・手続 点検・報告 設定", 14),
         ([Role.SECRETARIAT], "ホーム 台帳・手続 審議会", 9),
         ([Role.AUDITOR], "ホーム 台帳・手続 開示等請求 事故・苦情 点検・報告", 19),

@@ -39,7 +39,7 @@ class LoginView(auth.LoginView):
         return perform_login(self.request, form.get_user(), redirect_url=self.get_success_url())
 
     def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
-        """Also whether a form waits for its writer, the ward's directory if it has one, and the demo's accounts."""
+        """Add whether a form waits for its writer, the ward's directory if it has one, and the demo's accounts."""
         if not municipality.last_read().name:  # no page has read it since this process began
             with suppress(DatabaseError):
                 municipality.current()

@@ -14,9 +14,11 @@ from exchange.lives import Life
 from file_register.defaults import organ_name
 from file_register.kinds import FileKind, PublicRegister
 from file_register.migrating import migrate_files
-from file_register.models import PersonalFileVersion
+from file_register.models import PersonalFileVersion, PublicEntry
 from file_register.services import bulk_publishing
-from file_register.services.publishing import publish_file_entry, remove_file_entry
+from file_register.services.corrections import correct_personal_file
+from file_register.services.publishing import correct_file_entry, publish_file_entry, remove_file_entry
+from file_register.services.steps import abolish_personal_file
 from history.writing import SYSTEM, Actor
 from home.demo.scenario import ACTION, Scenario, letter, token
 from organization.demo import SAMPLE
@@ -179,8 +181,32 @@ def _business(activity: ActivityVersion) -> Business:
 def load_files(scenario: Scenario) -> None:
     """The files that residents look for most, published with every migrated file that still waited for it."""
     migrate_files([_file(scenario, item) for item in scenario.data["files"]], actor=SYSTEM, reason=SAMPLE)
+    _abolish_unused_files(scenario)
+    _name_recipients(scenario)
     seen = bulk_publishing.digest(bulk_publishing.candidates(scenario.today))
     bulk_publishing.publish_migrated_files(on=ACT_BEGINS, seen=seen, actor=SYSTEM)
+
+
+def _abolish_unused_files(scenario: Scenario) -> None:
+    """A sample file ends on the day of its activity."""
+    ended = ActivityVersion.objects.filter(name__startswith=MARK, abolished_on__lte=scenario.today)
+    for activity_id, day, reason in ended.values_list("activity", "abolished_on", "abolition_reason"):
+        for version in _files_of(activity_id, scenario.today):
+            abolish_personal_file(version, on=day, reason=reason, actor=SYSTEM, notify=False)
+
+
+def _name_recipients(scenario: Scenario) -> None:
+    """The files behind each sample 外部提供 name its recipient as 経常的提供先."""
+    for item in scenario.data["provisions"]:
+        values = {"recipients": f"{MARK}{item['to']}"}
+        for version in _files_of(scenario.activity(item["business"]).activity_id, scenario.today):
+            correct_personal_file(version, values=values, lock=version.lock, reason=SAMPLE, actor=SYSTEM)
+            if PublicEntry.objects.filter(file=version.file_id, removed_on=None).exists():
+                correct_file_entry(version.file, on=scenario.today, actor=SYSTEM)
+
+
+def _files_of(activity_id: int, day: date) -> list[PersonalFileVersion]:
+    return list(PersonalFileVersion.objects.as_of(day).filter(activity_links__activity=activity_id).order_by("pk"))
 
 
 def settle_file_duties(scenario: Scenario) -> None:

@@ -36,6 +36,7 @@ from records.sheets.kinds import KINDS
 from records.states import UNDECIDED
 from registry.copies.queries import outdated
 from registry.demo import MARK
+from registry.misfits import queries as misfit_queries
 from reports.annual import annual_report
 from reports.corrections import corrections
 from reports.facts import stocks_on
@@ -80,7 +81,7 @@ def test_the_samples_live_on_the_day_of_loading_and_leave_the_real_papers_as_the
 
     assert (annual_report(2021), printed(real, today)) == before
     assert Proposal.objects.exclude(title__startswith=MARK).count() == len(real)
-    assert stocks_on(today)[today] == {"activities": 500, "files": 297, "outsourcings": 611, "linkages": 75}
+    assert stocks_on(today)[today] == {"activities": 500, "files": 293, "outsourcings": 611, "linkages": 75}
     numbered = SheetLayout.objects.as_of(today).exclude(form_label="")
     assert [str(one) for one in numbered] == ["第５号様式 電算結合記録票", "第３号様式 目的外利用記録票"]
     assert outdated(today) == {}
@@ -159,6 +160,8 @@ def tasks_on_home(user, today):
 
 def check_an_ordinary_morning(today):
     assert [setting.title for setting in SETTINGS if setting.lacks().exists()] == []
+    misfits = misfit_queries.of_user(User.objects.get(username="kokai-tanto"), today, {})
+    assert [misfit.title for misfit in misfits if misfit.since and misfit.rule.is_legal_duty] == []
     # Only here are the papers loaded on another day than the samples, and what they leave open ages meanwhile.
     papers_loaded_on = timezone.localdate(Ward.history.earliest().history_date)
     for user in User.objects.all():

@@ -168,7 +168,8 @@ class RequestsToDecide(OnOfficeDays):
         later = dropwhile(lambda other: other.code != StepCode.DECIDED, steps)
         if left := [other.title for other in later if other is not step and current([other])]:
             term += f"ほかに必要な対応：{'、'.join(left)}"
-        task = self.line(case, verb=verb_of(step.code, step.name), detail=f"{step.note}　{term}".strip(), **form)
+        note = "" if step.code == StepCode.DECIDE and step.button else step.note  # that one only repeats the deadline
+        task = self.line(case, verb=verb_of(step.code, step.name), detail=f"{note}　{term}".strip(), **form)
         if case.due_on is None and any(map(renewals_of, related_rows.standing(case, "corrections"))):
             # Only its note has the day of a renewal.
             return replace(task, since=latest(*(note.happened_on for note in related_rows.standing(case, "notes"))))

@@ -15,7 +15,7 @@ from web.tasks import Priority, Task, TaskSource, register
 from web.tasks.keys import case_key, paper_key
 
 _VERBS = {
-    "確認": "書類を見直す",
+    "書類を確認": "書類を見直す",
     "作成": "訂正・再送の書類を作成する",
     "発出": "書類を発出する",
     "再送": "返戻された書類を再送する",
@@ -85,7 +85,7 @@ class PapersToSend(Dispatches):
     def task_of(self, row: Dispatch, mark: str) -> Task:
         desk = row.paper_kind.desk_url(row)
         if row.approval == Approval.RETURNED:
-            state, button, url = ("returned", "差戻し"), "確認", desk or row.get_absolute_url()
+            state, button, url = ("returned", "差戻し"), "書類を確認", desk or row.get_absolute_url()
         elif row.status == Status.DRAFT and not row.approval:
             state = ("draft", "下書き")
             button = "作成"
@@ -103,7 +103,7 @@ class PapersToSend(Dispatches):
         key = self.key_of(row) if row.is_returned else paper_key(row.pk)
         if mark or row.stage == LAPSED:
             key = self.key_of(row)  # its case's source knows nothing of this
-            state, button, url = ("returned", "要確認" if mark else "決裁無効"), "確認", row.get_absolute_url()
+            state, button, url = ("returned", "要確認" if mark else "決裁無効"), "書類を確認", row.get_absolute_url()
             mark = mark or "宛先または内容が変わったため、決裁は無効です。"
         return Task(row.title, url, mark, state, button=button, verb=_VERBS[button], key=key)
 

@@ -321,5 +321,6 @@ def _charges_on(day: date) -> PeriodQuerySet:
         user_took_over=Exists(handed_over),
         facts=facts_subquery(),
     )
+    charges = charges.defer("stands_in_for__password", "stands_in_for__last_login", "stands_in_for__hides_welcome")
     # Unordered: to compile an ORDER BY, Django compares it with every column and subquery.
     return charges.select_related("department__parent", "stands_in_for").order_by()

@@ -328,7 +328,7 @@ def test_nobody_is_asked_to_send_a_letter_to_the_dead(desk):
     case, dispatch = desk.case, returned_decision(desk.case)
     record_death(again(case), death_known_on=day(2, 2), **by(day(2, 2)))
     task = groups(desk.clerk)["papers_to_send"].rows[0]
-    assert (task.button, task.detail) == ("確認", "本人死亡")
+    assert (task.button, task.detail) == ("書類を確認", "本人死亡")
     assert current(steps_of(again(case), RULES, day(2, 2))).title == "書類の取消し（決定通知書）"
     cancel_dispatch(dispatch, reason="本人の死亡のため", **by(day(2, 2)))
     assert close_request(again(case), retention_years=1, **by(day(2, 2))).closed_on

@@ -42,7 +42,7 @@ def test_each_step_of_the_minutes_waits_for_the_secretariat_until_they_are_out(s
         minutes = step(minutes, actor=SYSTEM)
         shown += [rows for code, rows in waiting(secretary).items() if code.startswith("minutes")]
     assert shown == [
-        ["会議要録を作成してください"],
+        [""],
         ["発言を入力し、確認を依頼してください"],
         ["内容を確認し、確定してください"],
         ["公開してください"],

@@ -11,6 +11,7 @@ from django.test import Client
 from django.urls import reverse
 from django.utils import timezone
 from django.utils.html import strip_tags
+from lxml import html
 
 from assessments.models import Assessment
 from audits.models import Audit, AuditStatus, IndexedChange, TrailCheck
@@ -189,6 +190,9 @@ def check_homes(today):
         page = client.get(reverse("home"))
         late = re.findall(r"([\d,]+)\s*日超過", strip_tags(page.text))
         assert (page.status_code, [days for days in late if int(days.replace(",", "")) > 60]) == (200, []), user
+        drawn = html.fromstring(page.content).xpath("//*[contains(@class, 'inbox')]//li/p/a/text()")
+        own = page.context["inbox"].own
+        assert (sorted(drawn), own.more) == (sorted(row.task.title for row in own.rows), 0), user
         for source, task, *_ in page.context["inbox"].own.rows:
             assert task.verb != TaskSource.verb, source.code
             step = client.get(task.step_url or task.url)

@@ -56,5 +56,6 @@ def test_the_office_sees_its_open_inquiries_with_what_is_late_and_how_many_have_
     assert group.rows[0].detail == f"未回答 {asked}／{asked}件"
     for row in made.answers.all():
         answer_spread(row, reply="none", note="", lock=0, actor=SYSTEM, on=today)
-    assert waiting(office, today + timedelta(days=8)) == {"spreads_under_way": [("照会", False)]}
+    (group,) = groups(office, today + timedelta(days=8))
+    assert [task.verb for task in group.rows] == ["横展開を締め切る"]
     assert department in {row.department for row in made.answers.all()}

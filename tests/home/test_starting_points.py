@@ -1,6 +1,6 @@
 """Each role's home begins at its own work."""
 
-from datetime import timedelta
+from datetime import date, timedelta
 
 import pytest
 from django.urls import reverse
@@ -9,6 +9,7 @@ from lxml import html
 
 from audits.models import TrailCheck
 from history.writing import SYSTEM
+from home.inbox import inbox_of
 from organization.models import Role
 from tests.councils.factories import TermFactory, meeting_of
 from tests.disclosures.factories import PERSON, received
@@ -44,11 +45,12 @@ def test_the_head_of_the_office_sees_its_late_and_near_legal_deadlines_and_no_ot
     assert listed(home_of(person(Role.HEAD, section("税務課")))) == {}
 
 
-def test_a_misfit_that_makes_the_file_register_wrong_is_a_row_at_once():
+def test_a_misfit_that_makes_the_file_register_wrong_is_a_row_a_week_before_it_begins():
     department = section("収納課")
-    registered_file(department, timezone.localdate(), items="氏名、病歴", has_sensitive=False)
-    rows = home_of(person(Role.CLERK, department)).context["inbox"].own.current.rows
-    assert [(row.source.code, row.days) for row in rows] == [("misfits", 30)]
+    monday = date(2025, 6, 2)
+    registered_file(department, monday + timedelta(days=8), items="氏名、病歴", has_sensitive=False)
+    rows = inbox_of(person(Role.CLERK, department), monday).own.current.rows
+    assert [(row.source.code, row.days) for row in rows] == [("misfits", 7)]
 
 
 def test_the_secretariat_begins_with_the_next_meeting_that_is_still_to_come():

@@ -11,7 +11,6 @@ from django.db.models.functions import Coalesce, Greatest, Least, TruncDate
 from django.urls import reverse, reverse_lazy
 
 from common.countdown import Countdown
-from common.wareki import format_date
 from councils.agenda import matters
 from councils.agenda.candidates import candidates
 from councils.agenda.changes import agenda_changes
@@ -182,7 +181,7 @@ class Candidates(Secretariats, Proposals):
     """Accepted proposals that are on no agenda yet."""
 
     code, title, order = "candidates", "付議待ちの案件", 51
-    verb, button = "案件を会議に付議する", "付議"
+    verb, button = "案件を会議の次第に追加する", "次第に追加"
     actions, counted_in = ("decide_proposal",), "meeting_list"
     queryset = candidates(BlockKind.CONSULTATION) | candidates(BlockKind.REPORT)
     arose = first_written(Proposal, "status")
@@ -490,7 +489,7 @@ class ProposalsToAccept(Proposals):
     def task(self, row: Any) -> Task:
         if (due := row.papers_due_on) is None:
             return self.line(row)
-        detail = f"{row.department.full_name}　会議資料の期限 {format_date(due, 'short')}"
+        detail = f"{row.department.full_name}　会議資料の期限まで"
         return self.line(row, detail=detail, day=due, countdown=Countdown.to(due, self.day))
 
 

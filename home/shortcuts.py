@@ -43,10 +43,15 @@ def purpose() -> str:
     return f"個人情報保護の事務（{subjects or '記録'}）を、期限とともに管理するシステムです。"
 
 
+def is_clerk(user: User) -> bool:
+    """Return whether the home begins with what the user can file. The office's own clerks begin with its tasks."""
+    return Role.CLERK in user.roles_today and Role.OFFICE not in user.roles_today
+
+
 def buttons(user: User) -> list[Shortcut]:
     """None is the primary one, which is that of the first task."""
     is_secretary = Role.SECRETARIAT in user.roles_today and rules.may(user, "create_meeting")
-    has_report_button = rules.may(user, "report_incident") and Role.CLERK not in user.roles_today
+    has_report_button = rules.may(user, "report_incident") and not is_clerk(user)
     offered = [
         (rules.may(user, "move_staff"), Shortcut("一括異動", url_of("move_staff"), "out")),
         (rules.may(user, "edit_organization"), Shortcut("担当と異動", url_of("people_list"), "people")),
@@ -67,7 +72,7 @@ def starts(user: User) -> list[Shortcut]:
         for code, words in intentions():
             filings.append(Shortcut(words, f"{guide}?kind={code}", _ICONS[code], KINDS[code].label))
         filings.append(Shortcut("必要な手続を調べる", guide, "info", "マイナンバーを扱う場合、分からない場合"))
-    if Role.CLERK in user.roles_today and rules.may(user, "report_incident"):
+    if is_clerk(user) and rules.may(user, "report_incident"):
         filings.append(Shortcut("事故を報告", url_of("report_incident"), "alert", "誤送付、紛失など", "is-alert"))
     return filings
 

@@ -16,7 +16,6 @@ from home.worklist.piles import ROWS
 from home.worklist.week import folds, sections
 from organization import rules
 from organization.http import SignedInRequest
-from organization.models import Role
 from web.menu_counts import remember
 
 LONG = 500  # rows after さらに表示
@@ -38,15 +37,18 @@ def home(request: SignedInRequest) -> HttpResponse:
     remember(request, current.total, current.urls)
     # A ward that works needs no guide, and no query for it. A new one has only its first backup waiting.
     is_at_work = inbox.awaited.rows or any(not row.source.is_live for row in inbox.own.rows)
+    panels = panels_of(user, today, trail)
+    is_clerk = shortcuts.is_clerk(user)
     context = {
         "purpose": shortcuts.purpose(),
         "inbox": inbox,
         "sections": sections(current.rows, today),
         "folds": folds(inbox.own),
-        "panels": panels_of(user, today, trail),
+        "panels": panels,
+        "has_lead": is_clerk or panels.leads_with_meeting or panels.searches_history,
         "more_url": "" if is_long else "?more=1",
         "buttons": shortcuts.buttons(user),
-        "starts_first": Role.CLERK in user.roles_today,
+        "starts_first": is_clerk,
         "starts": shortcuts.starts(user),
         "lookups": shortcuts.lookups(user),
         "first_steps": not is_at_work and rules.may(user, ACTION) and not is_started(),

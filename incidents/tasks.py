@@ -195,12 +195,14 @@ class OwnIncidents(Incidents):
         return cases
 
     def task(self, row: Any) -> Task:
-        # The days for a 速報 run out before this task is late.
+        # The days for a 速報 may be running.
         task = replace(super().task(row), concerns_head=row.may_be_reportable)
         if row.status == IncidentStatus.REPORTED and row.cause and looks_plain(row, _duties(self, [row])[row]):
             return replace(task, is_awaited=True)
         if not row.has_events and row.may_be_reportable:
-            return replace(task, step_url=reverse("edit_timeline", args=[row.pk]), priority=Priority.PROMPT)
+            target = row.filed_on and row.filed_on + timedelta(days=1)  # the office needs it for the 速報
+            url = reverse("edit_timeline", args=[row.pk])
+            return replace(task, step_url=url, target=target, priority=Priority.PROMPT)
         if not row.has_measures:
             return replace(task, verb="再発防止策を入力する", step_url=reverse("edit_measures", args=[row.pk]))
         return replace(task, is_awaited=True)

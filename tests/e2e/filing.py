@@ -52,7 +52,7 @@ def sign_in(page: Page, username: str) -> None:
     page.get_by_label("利用者名").fill(username)
     page.get_by_label("パスワード").fill(DEMO_PASSWORD)
     page.get_by_role("button", name="ログイン").click()
-    expect(page.get_by_role("heading", level=1)).to_contain_text("要対応")
+    expect(page.get_by_role("region", name="要対応")).to_be_visible()
 
 
 def sign_out(page: Page) -> None:

@@ -31,7 +31,7 @@ from history.periods import in_force
 from history.writing import SYSTEM
 
 ACTION = "load_demo"
-KEPT_YEARS = 10  # a sample: no source names the 保存年限 of requests
+KEPT_YEARS = 30  # a sample: no source names the 保存年限 of requests
 _TOKENS = UUID("1f0c8a53-7a57-4a0e-8d0e-5b1f6f0c2b11")
 
 

@@ -36,7 +36,7 @@ def test_the_auditor_finds_a_correction_and_takes_its_evidence_along(ward):
     record.save_as(person("kokai-tanto"), action="correct_record", reason="誤記のため")
     page = ward.window()
     sign_in(page, "kansa")
-    page.get_by_role("main").get_by_role("link", name="変更履歴", exact=True).first.click()
+    open_from_the_menu(page, "変更履歴")
     page.get_by_text("検索条件", exact=True).click()
     field(page, "キーワード（対象・変更内容）").fill("直した目的")
     field(page, "台帳").select_option("記録票")

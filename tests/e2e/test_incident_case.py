@@ -49,10 +49,9 @@ def take_over(page):
     page.get_by_role("button", name="受付").click()
     page.get_by_role("link", name="事故を編集").click()
     wait_for_the_form(page)
-    for folded in page.locator("main details:not([open]) > summary").all()[
-        ::-1
-    ]:  # from below: the others stay in place
-        folded.click()
+    folded = page.locator("main details:not([open]) > summary:not(.btn):visible")  # a button would add a row
+    while folded.count():
+        folded.first.click()
     field(page, "要配慮個人情報").select_option("含まない")
     field(page, "特定個人情報").select_option("含まない")
     field(page, "個人情報の項目").fill("メールアドレス")

@@ -89,7 +89,10 @@ class UnprintedAnswers:
             if text or applies(question, record, self.records):
                 former = [(label, _field_text(version, field.name)) for label, version in self.earlier]
                 earlier = [(label, words) for label, words in former if words != text]
-                yield UnprintedAnswer(kind.label_of(field.name), text, question_url(record, field=field.name), earlier)
+                label = kind.label_of(field.name)
+                if not text and not is_empty(getattr(record, field.name)):
+                    label += "の補足"  # the choices wrote all of it, so only the clerk's own words are blank
+                yield UnprintedAnswer(label, text, question_url(record, field=field.name), earlier)
 
     def _choices(self) -> Iterator[UnprintedAnswer]:
         record = self.record

@@ -218,6 +218,13 @@ def test_each_choice_reaches_its_cell_or_is_listed_as_not_printed(code):
                 assert (question.label in unprinted_labels(record)) != bool(expected), (question.key, chosen)
 
 
+def test_a_text_that_the_choices_wrote_is_not_called_blank():
+    record = the_record(draft(LINKAGE, linkage_form=""))
+    answer(record, line="lgwan")
+    blank = UnprintedAnswers(record, [record], MarginSheet(record).printed).blank
+    assert [row.label for row in blank if "linkage_form" in row.url] == ["結合の形態の補足"]
+
+
 TYPED = {
     "activity_number": "0701-01",
     "onward_partners": [{"role": "via", "name": "経由先", "note": ""}],

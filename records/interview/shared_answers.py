@@ -7,6 +7,7 @@ from records.models import LinkageVersion, OutsourcingVersion, RecordVersion
 from records.review.checks.procedures import chosen_for
 from records.sheets import sharing
 from records.sheets.carrying import gaps_for, said_on
+from records.sheets.handled_items import without_received
 from records.sheets.kinds import kind_of, sheet_name
 
 
@@ -18,6 +19,7 @@ def shared_line(
 ) -> str:
     """Return an empty text for an answer that stays on its own sheet."""
     places = []
+    caution = ""
     for other, names in _filled(record, question, records, following):
         kind = kind_of(other)
         number = sharing.number_of(other, records)
@@ -25,7 +27,16 @@ def shared_line(
         if len(names) == 1 and kind is not kind_of(record):
             place += f"の「{kind.label_of(names[0])}」"
         places.append(place)
-    return f"{'、'.join(places)}にも反映します。" if places else ""
+        if "provided_items" in names and _lists_received_items(record, other):
+            caution = "受け取る項目は、電算結合記録票で変更してください。"
+    return f"{'、'.join(places)}にも反映します。{caution}" if places else ""
+
+
+def _lists_received_items(contract: RecordVersion, linkage: RecordVersion) -> bool:
+    """A contract lists both directions in one field, but an edit there reaches only what the linkage sends."""
+    if not isinstance(contract, OutsourcingVersion) or not isinstance(linkage, LinkageVersion):
+        return False
+    return without_received(contract.items, linkage) != contract.items
 
 
 def contracts_beside(linkage: LinkageVersion, records: Sequence[RecordVersion]) -> list[OutsourcingVersion]:

@@ -36,6 +36,7 @@ def test_no_step_appears_behind_the_user_and_no_banner_follows_a_save(client, fi
         visited.append(page.request["PATH_INFO"])
         assert [step.url for step in page.context["steps"]][: len(visited)] == visited
         assert "保存に伴い" not in page.text
+        assert "電算結合記録票で変更" not in page.text
     causes = "".join(cause for page in pages for cause in texts(page, "cause"))
     assert causes.count("記録票も作成します") == 1
     assert "項目に「病歴」があるため" in causes
@@ -48,6 +49,7 @@ def test_a_shared_answer_names_the_other_cell_and_can_be_kept_from_it(client):
     assert "電算結合記録票の「電算結合の目的」にも反映します" in lines[1]
     (line,) = texts(client.get(address(linkage, "items")), "shared-answer")
     assert "外部委託記録票の「取り扱う個人情報」" in line
+    assert "受け取る項目は、電算結合記録票で変更してください" in client.get(address(contract, "items")).text
     send(client, contract, "items", items="住所", volume="約9人", handover="line", alone="items")
     linkage.refresh_from_db()
     assert (linkage.provided_items, linkage.volume) == ("氏名", "約9人")

@@ -1,6 +1,7 @@
 """提供課の確認: the providing department agrees."""
 
 import pytest
+from django.urls import reverse
 
 from organization.models import Role
 from records.proposals.services.steps import confirm_provision
@@ -32,6 +33,14 @@ def test_keeps_the_answer_of_the_providing_department(role):
     assert (use.confirmation, use.confirmation_note) == ("confirmed", "了承した。")
     assert (use.status, use.proposal.status) == ("submitted", "submitted")
     assert use.history.latest().action == "confirm_provision"
+
+
+def test_the_opinion_is_shown_at_the_acceptance_and_beside_the_sheet(client, layouts):
+    proposal = submitted_use()
+    use = call(proposal, person(Role.CLERK, provider_of(proposal)))
+    client.force_login(person(Role.OFFICE))
+    for url in (reverse("accept_proposal", args=[proposal.pk]), use.get_absolute_url()):
+        assert "了承した。" in client.get(url).text, url
 
 
 def test_changes_nothing_when_the_history_cannot_be_written():

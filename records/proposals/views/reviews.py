@@ -15,7 +15,7 @@ from organization.paper_approvals import works_alone
 from records.filings.links import question_url, sheet_url
 from records.filings.pages import FilingPage
 from records.filings.unprinted import reviewed_answers
-from records.models import CommentState, RecordVersion, ReviewComment
+from records.models import CommentState, OutOfPurposeUseVersion, RecordVersion, ReviewComment
 from records.planning.deadlines import submission_deadline
 from records.planning.procedures import reviewed_procedures
 from records.proposals.forms.steps import AcceptForm, HandOnForm, WithoutFieldsForm
@@ -102,8 +102,11 @@ class CheckedStepView(CommentedStepView):
         return None
 
     def get_submission(self) -> list[Line]:
-        """The department's reasons, and its head's approval."""
+        """The department's reasons, the providing departments' opinions, and the head's approval."""
         given = [("起案の理由", self.proposal.filing_reason), *(("終了の理由", one.end_reason) for one in self.records)]
+        for record in self.records:
+            if isinstance(record, OutOfPurposeUseVersion) and record.confirmation_note:
+                given.append(("提供課の意見", f"{record.confirmation_note}（{record.providing_department_name}）"))
         returns = ["return_proposal"]
         if self.proposal.status == Status.AWAITING_HEAD:
             returns.append("send_back_proposal")

@@ -30,6 +30,15 @@ def is_sequel(statement: Statement) -> bool:
     return not statement.law and last is not None and _is_known_to_all(log, last, statement.incident)
 
 
+def was_sequel_for_all(letter: Statement) -> bool:
+    """Return whether a sent letter told of changes, and was nobody's first notice."""
+    if not letter.sections.filter(key=SECTION).exists():
+        return False
+    log = logs_of((letter.incident_id,))[letter.incident_id]
+    others = Log([message for message in log.messages if message.paper != letter])
+    return others.has_reached(log.present_account(letter.incident).coverage.counts.get(PERSONS, 0))
+
+
 def sequel_text(statement: Statement, incidents: Sequence[Incident], *, is_correction: bool = False) -> str:
     """The text is empty for a first paper. A correction has a first sentence of its own."""
     parts = []

@@ -11,6 +11,7 @@ from typing import NamedTuple
 _SENTENCE = re.compile(r"(?:「[^「」\n]*」|（[^（）\n]*）|[^。\n])+。?")
 _ASIDE = re.compile(r"[（(][^（()）]*[）)]")
 _KEPT = re.compile(r"(です|ます|でした|ました|ません|ください|下さい|なし|[^ぁ-ヶー一-龠々])$")
+_NON_PAST = re.compile("(?<![てで]い)ます。")
 # The stems of 一段 verbs, and し of する.
 _VOWEL_STEM = "[しえけげせべめれきじねび見得出]|[てで用]い|[捨立当充]て|[足借]り|試み"
 # The roots of 五段 verbs, and their endings: plain, before ない, past, and before ます.
@@ -105,6 +106,12 @@ def plain_sentences(text: str) -> list[str]:
     """Return the sentences that are not in です・ます, without their asides."""
     sentences = [_ASIDE.sub("", typed).removesuffix("。").strip() for typed in _SENTENCE.findall(text)]
     return [words for words in sentences if words and not _KEPT.search(words)]
+
+
+def stays_a_note(event: str) -> bool:
+    """A timeline may tell the past in the present tense (提出を受ける), which would read as a plan with ます."""
+    converted = polite(event)
+    return bool(plain_sentences(converted)) or len(_NON_PAST.findall(converted)) > len(_NON_PAST.findall(event))
 
 
 def is_all_plain(text: str) -> bool:

@@ -9,7 +9,7 @@ from dataclasses import replace
 
 from common.wareki import BLANK
 from incidents.models import Strand, Telling
-from incidents.publication.polite_style import CAUSE, MEASURE, plain_sentences, polite
+from incidents.publication.polite_style import CAUSE, MEASURE, plain_sentences, polite, stays_a_note
 from incidents.statements.facts import Facts
 from incidents.statements.telling_lines import official_line, public_line
 from incidents.timeline.printed_rows import Entry
@@ -30,7 +30,7 @@ def for_outside(facts: Facts) -> Facts:
     facts = replace(facts, incident=incident, strands=strands, measures=_measure_lines(facts), is_polite=True)
     typed = [line.text for line in strands[Strand.COURSE] + strands[Strand.RESPONSE]]
     typed += [telling.public_text for telling in facts.tellings]
-    if any(plain_sentences(polite(text)) for text in typed):
+    if any(stays_a_note(text) for text in typed):
         return facts
     return _with_polite_rows(facts)
 

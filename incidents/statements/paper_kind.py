@@ -17,6 +17,7 @@ from dispatches.services.rows import of_draft
 from history.facts import ChangedFact, Fact
 from history.writing import Actor
 from incidents.audiences.messages import COMMISSION
+from incidents.audiences.sequels import was_sequel_for_all
 from incidents.audiences.updates import changes_since
 from incidents.models import LEAK_REPORTS, Incident, IncidentStatus, Statement, StatementKind
 from incidents.models.tellings import Audience, Means, Reach, ReportKind, Telling
@@ -134,7 +135,7 @@ class Statements(PaperKind):
         incident = Incident.objects.select_for_update().get(pk=row.incident_id)
         action = self.action if before is None and dispatch.sent_on == dispatch.issued_on else "record_sending"
         if row.kind in LEAK_REPORTS:
-            _note_first_report(incident, before, actor, action)
+            _note_first_report(incident, before, actor)
         if row.kind in RECIPIENTS and dispatch.options.get("records_telling"):
             _note_telling(row, dispatch, actor, action)
         if dispatch.options.get("publishes") and dispatch.counts_from:
@@ -183,14 +184,14 @@ class Statements(PaperKind):
         return super().issued_rows().select_related("incident", "key")
 
 
-def _note_first_report(incident: Any, before: date | None, actor: Actor, action: str) -> None:
+def _note_first_report(incident: Any, before: date | None, actor: Actor) -> None:
     """区の外へ報告した日: when the first report was sent, unless a person has entered an earlier day."""
     sent = incident.statements.sent().with_dispatch().filter(kind__in=LEAK_REPORTS)
     first, noted = sent.aggregate(day=Min("sending_day"))["day"], incident.reported_on.start
     if first == noted or (noted is not None and noted != before and noted < (first or date.max)):
         return
     incident.check_lock(incident.lock)  # whoever has the case open sees that it changed
-    incident.store_as(actor, action=action, reported_on=PartialDate.of(first) if first else BLANK)
+    incident.store_as(actor, action="record_sending", reported_on=PartialDate.of(first) if first else BLANK)
 
 
 def _note_telling(row: Any, dispatch: Dispatch, actor: Actor, action: str) -> None:
@@ -205,7 +206,7 @@ def _note_telling(row: Any, dispatch: Dispatch, actor: Actor, action: str) -> No
     given = {"incident_id": row.incident_id, "persons": dispatch.options.get("persons"), "note": note}
     if (reach := (row.coverage or {}).get("reach")) in (Reach.RETURNED, Reach.TOLD):
         given["name"] = Reach(reach).label
-    elif row.kind == StatementKind.NOTICE and not dispatch.replaces_id and row.sections.filter(key="changes").exists():
+    elif row.kind == StatementKind.NOTICE and not dispatch.replaces_id and was_sequel_for_all(row):
         given["name"] = SEQUEL_READERS
     telling = telling or Telling(**given, **RECIPIENTS[row.kind])
     telling.store_as(actor, action="edit_tellings", told_on=PartialDate.of(day), means=dispatch.way or telling.means)

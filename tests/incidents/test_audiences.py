@@ -125,6 +125,17 @@ def test_items_that_the_department_finds_later_are_judged_and_told_to_everybody_
     assert "本人への再通知" not in listed(office, incident)
 
 
+def test_the_letter_to_persons_who_are_found_later_is_reported_as_their_first(people):
+    incident = leak("140名分", recovery="none", **FACTS)
+    incident.store_as(SYSTEM, action="publish_incident", publication="at_once", published_on=str(TODAY))
+    sent(incident, StatementKind.PROMPT, TODAY, "act")
+    sent(incident, LETTER, TODAY)
+    incident = change(incident, "142名分", recovery="all")
+    send_next(people[0], incident, "通知文を作成")
+    assert "本人（2名）に通知" in texts(drafted(incident, FINAL, law="act", day=TODAY))["person_response"]
+    assert "対象の方（2名）に電子メールで" in texts(drafted(incident, RELEASE, day=TODAY))["response"]
+
+
 def test_i1_a_visit_and_then_the_cause_leave_nothing_owed(people):
     office = people[0]
     incident = answered(known(str(TODAY), figures="1名分", data_items="氏名、住所、生年月日、負担割合", **CLEAR), TODAY)

@@ -106,7 +106,8 @@ def test_a_telling_is_printed_whatever_the_timeline_says_on_its_day(people):
     assert "本人（36名）に通知" in printed(incident, StatementKind.COUNCIL_REPORT)["response"]
 
 
-def test_a_list_is_in_one_style_throughout(people):
+@pytest.mark.parametrize("note", ["委託先から区に連絡", "電車内にかばんを置き忘れる"])
+def test_a_list_is_in_one_style_throughout(people, note):
     incident = leak(**WORDED)
     told(incident, means="phone", persons=36)
     event(incident, str(TODAY), "内部", public_text="書類を回収", is_worded=True)
@@ -114,7 +115,7 @@ def test_a_list_is_in_one_style_throughout(people):
     release = printed(incident)
     assert release["course"].endswith("書類を回収しました。")
     assert release["after"] == "研修を行います。"
-    event(incident, str(TODAY), "内部", public_text="委託先から区に連絡", is_worded=True)
+    event(incident, str(TODAY), "内部", public_text=note, is_worded=True)
     edit_measures(incident, values={"text": "2人体制"}, on=TODAY, actor=SYSTEM)
     release = printed(incident)
     assert "。" not in release["course"] + release["response"]

@@ -287,6 +287,7 @@ def test_the_first_report_that_goes_out_is_the_day_of_reporting_to_the_outside(i
     for kind, day in ((StatementKind.FINAL, 14), (StatementKind.PROMPT, 12), (StatementKind.FINAL, 13)):
         issued(complete(drafted(incident, kind, law="act")), on=date(2024, 5, day))
     assert Incident.objects.get().reported_on.start == date(2024, 5, 12)
+    assert incident.history.latest().action == "record_sending"
 
 
 def test_the_day_on_a_paper_lies_between_the_day_of_knowing_and_the_day_of_issue(incident):

@@ -100,6 +100,9 @@ def _follow_former_company(draft: OutsourcingVersion, saved: OutsourcingVersion)
 
 def _drop_values(draft: OutsourcingVersion, former: OutsourcingVersion, fields: Sequence[str] = COMPANY_FIELDS) -> None:
     names = shared_values(draft, former, fields)
+    if draft.contract_from.start and draft.contract_from.start == OUTSOURCING.period(draft)[0]:
+        # The former company serves no day of a term that begins with this change.
+        names = [name for name in names if name not in _TERM]
     for name in names:
         value = getattr(draft, name)
         own = [row for row in value if row not in getattr(former, name)] if isinstance(value, list) else ""

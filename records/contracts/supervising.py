@@ -40,7 +40,10 @@ class EarlierPart:
     @property
     def imported_visit(self) -> date | None:
         """Return the day of the former register's last inspection, unless an entry repeats it."""
-        day: date | None = getattr(self.record.replaces, "last_inspected_on", None)
+        former = _reviewed(self.record)
+        if former.partner_name != cast(RecordVersion, self.record.replaces).partner_name:
+            return None
+        day: date | None = getattr(former, "last_inspected_on", None)
         return None if any(entry.kind == INSPECTION and entry.on == day for entry in self.entries) else day
 
     @property
@@ -77,9 +80,10 @@ def review_start(record: RecordVersion) -> date | None:
 
 
 def _reviewed(change: RecordVersion) -> RecordVersion:
-    """A version that was replaced from its first day has no time to be reviewed."""
+    """A version that is replaced from its first day, or is about to be, has no time to be reviewed."""
     former = cast(RecordVersion, change.replaces)
-    if former.is_change and former.is_superseded:
+    first_day = change.valid_from or kind_of(change).period(change)[0]
+    if former.is_change and (former.is_superseded or former.valid_from == first_day):
         return _reviewed(former)
     return former
 

@@ -60,7 +60,7 @@ class Card:
     @property
     def lacks_number(self) -> bool:
         """Whether a 業務登録番号 is still to be given before the sheet takes effect."""
-        if self.cancellation:
+        if self.cancellation or self.record.is_superseded:
             return False
         return not (self.record.activity_number or self.in_force or self.record.is_end or self.record.is_migrated)
 
@@ -75,7 +75,7 @@ def cards(user: User, records: Iterable[RecordVersion]) -> list[Card]:
             kind=kind_of(record),
             number=number,
             missing=completing.missing_labels(record) if record.is_migrated else missing_labels(record),
-            in_force=current_version(record).in_force(today),
+            in_force=record.in_force(today),
             facts=facts(record),
             remarks=remarks(record),
             asks_provider=_asks_provider(record) and record.status != Status.DRAFT,

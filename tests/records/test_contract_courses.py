@@ -235,3 +235,27 @@ def test_going_on_opens_a_change_of_the_last_day_from_the_day_after_it(ward, cli
     client.force_login(ward.clerk)
     form = client.get(url).context["form"]
     assert (form.initial["period_from"], "period_to" in form.fields) == ("令和8年3月11日", True)
+
+
+def test_a_company_that_wins_after_the_renewal_gets_its_term_and_the_past_year_is_reviewed(ward):
+    ward.record.store_as(SYSTEM, action="edit_record", last_inspected_on=date(2025, 5, 21))
+    renewal = renewed(ward, ward.record)
+    sheet = change(ward, record=renewal, partner_name=NEW)
+    (part,) = earlier_parts(ward.clerk, [sheet])
+    assert (sheet.contract_from.start, sheet.contract_to.end) == (APRIL, date(2027, 3, 31))
+    assert dict(part.counts)["実地検査"] == 2
+    assert (sheet.contract_number, sheet.subcontracts) == ("", [])
+    (part,) = earlier_parts(ward.clerk, [accept(sheet.proposal)])
+    assert dict(part.counts)["実地検査"] == 2
+
+
+def test_a_company_that_takes_over_in_the_year_does_not_get_the_running_term(ward):
+    sheet = change(ward, JUNE, renewed(ward, ward.record), partner_name=NEW)
+    assert (sheet.contract_from.start, sheet.contract_to.end) == (None, None)
+
+
+def test_a_renewal_that_was_replaced_from_its_first_day_is_not_called_in_force(ward):
+    renewal = renewed(ward, ward.record)
+    accept(change(ward, record=renewal, partner_name=NEW).proposal)
+    ward.travel(JUNE)
+    assert "効力あり" not in text(ward.clerk, renewal.proposal.get_absolute_url())

@@ -25,6 +25,7 @@ from history.bulk import create_all_as, save_all_as
 from history.writing import Actor
 from organization.errors import LastAdministrator
 from organization.models import Assignment, Department, Role, User
+from organization.models.users import in_service
 
 BY_HAND_OVER = "所属や役割の変更は、「異動・引継ぎ」の画面で行ってください。"
 ROLES = {role.value: role.label for role in Role if role != Role.SYSTEM}
@@ -320,7 +321,7 @@ class UserResource(RegisterResource):
         save_all_as(list(touched.values()), actor, action=ACTION, reason=reason)
         create_all_as(charges, actor, action=ACTION, reason=reason)
         save_all_as(corrected, actor, action=ACTION, reason=reason)
-        administrators = Assignment.objects.as_of(self.today).filter(role=Role.ADMIN, user__is_active=True)
+        administrators = Assignment.objects.as_of(self.today).filter(in_service("user__"), role=Role.ADMIN)
         if not administrators.exists():
             raise LastAdministrator
 
@@ -335,6 +336,7 @@ class UserResource(RegisterResource):
             return
         active = {username: user.is_active for username, user in self.users.items()}
         active |= {draft.target("username"): bool(draft.target("is_active", True)) for draft in written}
+        active |= {username: False for username, user in self.users.items() if user.is_shut_out}
         charges = {row.pk: (row.user.username, row.role, row.valid_from, row.valid_to) for row in self.by_id.values()}
         for draft in written:
             key = draft.state.get("id") or -draft.line

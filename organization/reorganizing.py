@@ -23,6 +23,7 @@ from organization.errors import (
 )
 from organization.models import Assignment, ChangeKind, Department, OrganizationChange, Role
 from organization.models.changes import SPLIT_WAITS
+from organization.models.users import in_service
 from organization.moves import undo_log
 from organization.moves.services import lock_organization
 from organization.reassignment import Share, Way
@@ -227,4 +228,4 @@ def _chosen(share: Share, row: Model, after: list[Department], choices: Mapping[
 
 
 def _has_administrator(on: date) -> bool:
-    return Assignment.objects.as_of(on).filter(role=Role.ADMIN, user__is_active=True).exists()
+    return Assignment.objects.as_of(on).filter(in_service("user__"), role=Role.ADMIN).exists()

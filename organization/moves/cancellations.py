@@ -17,6 +17,7 @@ from history.writing import Actor, Write
 from organization import reassignment, rules
 from organization.errors import LastAdministrator
 from organization.models import Assignment, ChangeKind, Department, HandOver, OrganizationChange, Role, Succession
+from organization.models.users import in_service
 from organization.moves.followers import followers
 from organization.moves.services import lock_organization
 from organization.moves.staff import Staff
@@ -62,7 +63,7 @@ def cancel_change(change: OrganizationChange, *, actor: Actor, reason: str) -> l
         raise NotCancellable(why)
     change.is_cancelled = True
     change.save_as(actor, action=write.action, reason=reason)
-    administrators = Assignment.objects.as_of(change.on).filter(role=Role.ADMIN, user__is_active=True)
+    administrators = Assignment.objects.as_of(change.on).filter(in_service("user__"), role=Role.ADMIN)
     had_administrator = administrators.exists()
     left = _restore_roles(change, today, write)
     _cancel(HandOver.objects.filter(pk__in=entries(change, HandOver)), write)

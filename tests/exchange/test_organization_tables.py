@@ -213,6 +213,9 @@ def test_a_move_belongs_to_the_hand_over(section):
 
 
 def test_the_last_administrator_does_not_go(section):
+    person(Role.ADMIN, section).store_as(
+        SYSTEM, action="edit_organization", sign_in_method="ldap", directory_state="disabled"
+    )
     row = person(Role.ADMIN, section).assignments.get()
     given = charge(row.user.username, row.user.name, "収納課", "管理者", 管理番号=str(row.pk), 終了日="R6.3.31")
     words = "この日から管理者がいなくなります。先に別の管理者を登録してください。"

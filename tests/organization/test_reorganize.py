@@ -207,6 +207,7 @@ def test_needs_a_reason(tax):
 def test_leaves_the_ward_an_administrator():
     office = DepartmentFactory(name="情報公開課")
     person(Role.ADMIN, office)
+    person(Role.ADMIN).store_as(SYSTEM, action="edit_organization", sign_in_method="ldap", directory_state="disabled")
     with refused(LastAdministrator):
         call([office], [])
 

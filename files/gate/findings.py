@@ -11,6 +11,7 @@ class Concealment(StrEnum):
     """The values are stored."""
 
     COVERED = "covered"  # somebody meant to black it out, so nobody may let it pass
+    UNEVEN_BAR = "uneven_bar"  # writing may show through a scan's bar, in a copy too
     IN_PAGE = "in_page"  # any other unseen part of a page's or a sheet's own content
     UNDRAWN = "undrawn"  # a hidden layer, or an object that no page draws
     BESIDE_PAGES = "beside_pages"  # such as a comment or an attached file, which no packet has ever held
@@ -47,7 +48,7 @@ def on_page(kind: Concealment, what: str, number: int) -> Concealed:
 
 def picture_pages(findings: Iterable[Concealed]) -> list[int]:
     """Return the numbers of the pages that are pictures in the copy of a PDF that could be examined."""
-    kinds = (Concealment.COVERED, Concealment.IN_PAGE)
+    kinds = (Concealment.COVERED, Concealment.UNEVEN_BAR, Concealment.IN_PAGE)
     return sorted({finding.page for finding in findings if finding.page and finding.kind in kinds})
 
 

@@ -9,7 +9,7 @@ from PIL import Image
 
 from files.gate.findings import Concealed, Concealment, picture_pages
 from files.redaction.canvas import drop_font_bitmaps
-from files.redaction.covering import UNEVEN_BAR, Sheet
+from files.redaction.covering import Sheet
 from files.redaction.flattening import flatten, refuse_marked, refuse_see_through
 from files.redaction.interpreter import Painting
 from printing.uploads.pages import to_bytes
@@ -19,7 +19,7 @@ def make_copy(name: str, content: bytes, shown: bytes, findings: Sequence[Concea
     """Copy `shown`, the pages of the upload `content`. Raises FileRefused where a picture would leak too."""
     with pikepdf.open(BytesIO(content)) as original:
         refuse_marked(name, original)
-    refuse_see_through(name, _pages_with(UNEVEN_BAR, findings))
+    refuse_see_through(name, _pages_with(Concealment.UNEVEN_BAR, findings))
     with pikepdf.open(BytesIO(shown)) as copy:
         numbers = _pages_to_flatten(findings, len(copy.pages))
         if not numbers:
@@ -40,8 +40,8 @@ def _pages_to_flatten(findings: Sequence[Concealed], count: int) -> list[int]:
     return picture_pages(findings)
 
 
-def _pages_with(words: str, findings: Sequence[Concealed]) -> list[int]:
-    return sorted({finding.page for finding in findings if finding.page and words in finding.what})
+def _pages_with(kind: Concealment, findings: Sequence[Concealed]) -> list[int]:
+    return sorted({finding.page for finding in findings if finding.page and finding.kind == kind})
 
 
 def _erase_traces(pictures: pikepdf.Pdf, shown: bytes, numbers: list[int]) -> None:

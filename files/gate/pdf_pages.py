@@ -32,6 +32,8 @@ class _Page(Sheet):
         for finding in self.findings():
             if self._is_covered(finding):
                 yield Concealed(Concealment.COVERED, finding.what, finding.place, self.number)
+            elif finding.is_uneven_bar:
+                yield Concealed(Concealment.UNEVEN_BAR, finding.what, finding.place, self.number)
             elif finding.kind is not Hidden.LINK:  # the address behind a link's words is ordinary
                 yield Concealed(Concealment.IN_PAGE, finding.what, finding.place, self.number)
 

@@ -3,7 +3,7 @@
 import re
 from collections import defaultdict
 from collections.abc import Iterator
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from functools import cached_property
 from itertools import pairwise
 from typing import Any
@@ -22,7 +22,7 @@ from files.redaction.shadows import is_decoration
 from files.redaction.telling import folded, has_unread_words, is_read
 from files.redaction.visibility import Visibility
 
-UNEVEN_BAR = "画像の中の墨塗りに濃淡あり。文字が透けていれば塗り直しが必要"
+_UNEVEN_BAR = "画像の中の墨塗りに濃淡あり。文字が透けていれば塗り直しが必要"
 _RINGING = 3.0  # points: so far JPEG spreads a stroke
 _HALF = 0.5  # a letter is under something when that much of it is
 _ANCHOR = 1.5  # points
@@ -200,9 +200,10 @@ class Sheet:
             if box.longest < _SHRUNK and mark.image.Width * mark.image.Height > _PIXELS:
                 doubts.append((box, "極端に縮小された画像"))
             elif mark.kind is Kind.IMAGE and not mark.unmasked and scans.shows_through(mark.image, box):
-                doubts.append((None, UNEVEN_BAR))
+                doubts.append((None, _UNEVEN_BAR))
         for place, cause in doubts:
-            yield self._at(place, Hidden.UNJUDGED, f"隠れた内容の有無を判定できません（{cause}）")
+            finding = self._at(place, Hidden.UNJUDGED, f"隠れた内容の有無を判定できません（{cause}）")
+            yield replace(finding, is_uneven_bar=cause is _UNEVEN_BAR)
 
     def _overprinted(self) -> set[Piece]:
         """Letters with others of their size typed over them: both are seen, and neither is read."""

@@ -99,6 +99,7 @@ class Finding:
     page: int | None = None
     box: Box | None = None
     height: float = 0.0
+    is_uneven_bar: bool = False  # a picture of the page would keep the writing in it
 
     @property
     def place(self) -> str:

@@ -118,6 +118,19 @@ def officer(desk, monkeypatch):
     return Officer(desk, monkeypatch)
 
 
+def test_a_cost_that_the_page_did_not_show_does_not_count_as_told(officer):
+    outcome = officer.notify()
+    officer.record("方法や日の申出があった", "申出を登録", method="sending")
+    page = officer.press("費用を知らせた")
+    application = officer.visitor.open(reverse("record_application", args=[officer.case.pk, outcome.pk]))
+    officer.record("申出を登録", page=application, method="sending", postage="500")
+    refused = officer.press("金額と納付方法を知らせた", page=page)
+    assert again(officer.case).told_cost != 620
+    assert "620円" in refused.response.text
+    officer.record("金額と納付方法を知らせた", page=refused)
+    assert again(officer.case).told_cost == 620
+
+
 def test_copies_that_are_asked_for_by_post_wait_for_the_money_and_are_then_a_task(officer):
     officer.notify()
     assert (officer.chip(), officer.home()) == ("来庁待ち", ([], ["来庁待ち"]))

@@ -16,6 +16,10 @@ from web.forms import CaseForm, day_box
 _KEPT = "kept"
 
 
+class TellCostForm(CaseForm):
+    seen = forms.CharField(widget=forms.HiddenInput, required=False)  # the cost that the page showed
+
+
 class ApplicationForm(CaseForm):
     method = method_field()
     applied_on = day_box("申出のあった日")

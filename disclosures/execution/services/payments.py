@@ -13,7 +13,7 @@ from disclosures.execution.plans import Plan
 from disclosures.execution.receipts import receipt_values
 from disclosures.execution.services.settlements import pay_rest, settle
 from disclosures.models import Execution, Outcome, Payment, PaymentKind
-from history.errors import DomainError
+from history.errors import DomainError, StalePage
 from history.writing import Actor
 
 __all__ = ["pay_rest", "record_payment", "remove_execution", "remove_payment", "settle", "tell_cost"]
@@ -57,12 +57,14 @@ def record_payment(
 
 
 @transaction.atomic
-def tell_cost(outcome: Outcome, *, on: date, actor: Actor) -> Outcome:
-    """Record that the requester was told the present cost. Raises DomainError."""
+def tell_cost(outcome: Outcome, *, on: date, actor: Actor, seen: str = "") -> Outcome:
+    """Record that the requester was told the present cost. Raises DomainError, StalePage if another was `seen`."""
     outcome = locked_row(outcome, actor, "tell_cost")
     plan = Plan(outcome, on)
     if not (plan.is_offered and plan.unpaid):
         raise DomainError("お知らせする額がありません。額が未定のときは、申出の登録で費用を入力してください。")
+    if seen not in ("", str(plan.cost)):
+        raise StalePage
     write(outcome.case, actor, "tell_cost", {"told_cost": plan.cost}, {})
     return outcome
 

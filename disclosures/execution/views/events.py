@@ -9,7 +9,7 @@ from disclosures.cases.last_letter import lacks_only_money
 from disclosures.cases.views.answering import RequestFormView
 from disclosures.cases.views.closing import ClosingMixin
 from disclosures.cases.views.rows import RemovalView, RowFormView
-from disclosures.execution.forms.events import ApplicationForm, PaymentForm
+from disclosures.execution.forms.events import ApplicationForm, PaymentForm, TellCostForm
 from disclosures.execution.plans import Plan
 from disclosures.execution.prices import handed_quantity
 from disclosures.execution.services import applications, payments, returns
@@ -40,11 +40,18 @@ class RemoveApplicationView(RemovalView):
 
 
 class TellCostView(RowFormView):
+    form_class = TellCostForm
     service = payments.tell_cost
     heading = "費用のお知らせ"
     submit_label = "金額と納付方法を知らせた"
     success_message = "費用を知らせたことを登録しました。"
     rows = "outcomes"
+
+    def get_own_versions(self) -> dict[str, str]:
+        return {"seen": str(Plan(self.object, self.today).cost)}
+
+    def get_initial(self) -> dict[str, str]:
+        return self.get_own_versions()
 
     def get_explanation(self) -> str:
         unpaid = Plan(self.object, self.today).unpaid

@@ -38,7 +38,8 @@ SHOWN: dict[str, tuple[str, ...]] = {
     "approve_renewal": ("records.RenewalLine.batch",),
     "convene_meeting": _MEETING,
     "distribute_papers": (*_MEETING[:2], "councils.MeetingPaper.meeting"),
-    **dict.fromkeys(["settle_minutes", "publish_minutes", "confirm_publication", "republish_minutes"], _MINUTES),
+    "settle_minutes": (*_MINUTES, *_MEETING[:2], "councils.Outcome.item", "councils.Attendance.meeting"),
+    **dict.fromkeys(["publish_minutes", "confirm_publication", "republish_minutes"], _MINUTES),
     **dict.fromkeys(["confirm_opinion", "issue_council_letter", "publish_opinion"], ()),
     "accept_incident": (*_INCIDENT, "incidents.TimelineEvent.incident"),
     "settle_incident": (

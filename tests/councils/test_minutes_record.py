@@ -12,7 +12,7 @@ from councils.meetings.services.outcomes import record_outcome, settle_items, un
 from councils.members.services.members import hold_office
 from councils.minutes import sheets
 from councils.minutes.changes import minutes_changes
-from councils.minutes.drafting import headings_of
+from councils.minutes.drafting import headings_of, ward_side_of
 from councils.minutes.services.minutes import begin_minutes, publish_minutes, refresh_minutes
 from councils.minutes.services.minutes_corrections import abandon_minutes_correction, correct_minutes
 from councils.minutes.services.utterances import add_utterance
@@ -28,7 +28,9 @@ from tests.councils.sittings import adjourned, sitting, told
 from tests.councils.test_minutes_editor import opened, save
 from tests.organization.factories import person
 from tests.seeds import seed_layouts
+from tests.visiting import Visitor
 from tests.wards import shared
+from tests.web import test_page_versions as versions
 
 pytestmark = pytest.mark.django_db
 FIRST, SECOND = "諮問（１）【諮問第１号】基準の見直しについて", "諮問（２）【諮問第２号】財産調査について"
@@ -123,6 +125,38 @@ def test_items_that_are_voted_on_together_keep_their_own_explainers_and_question
         ("", "諮問第１号：原案どおり承認／採決：挙手（諮問第２号と一括）、賛成５名、反対１名"),
         ("", "諮問第２号：原案どおり承認／採決：挙手（諮問第１号と一括）、賛成５名、反対１名"),
     ]
+
+
+def test_the_editor_does_not_settle_a_result_that_it_did_not_show(client, meeting):
+    name_ward_speakers(meeting, titles=["収納課長"], actor=SYSTEM)
+    minutes = begin_minutes(meeting, actor=SYSTEM)
+    write(client, minutes, **{"said-opening": "（会長）開会します。", "then": "send"})
+    shown = opened(client, minutes)
+    record_outcome(meeting.items.last(), result=Result.REJECTED, actor=SYSTEM)
+    page = save(client, minutes, shown | {"then": "settle"})
+    assert Minutes.objects.get().settled_on is None
+    assert "画面を開いた後に" in page.text
+    write(client, minutes, then="settle")
+    assert Minutes.objects.get().settled_on is not None
+
+
+def test_the_page_of_settling_is_outdated_by_a_new_result(client, meeting):
+    minutes = begin_minutes(meeting, actor=SYSTEM)
+    write(client, minutes, **{"said-opening": "（会長）開会します。", "then": "send"})
+    url = reverse("settle_minutes", args=[minutes.pk])
+    version = versions.opened(client, url)
+    record_outcome(meeting.items.last(), result=Result.REJECTED, actor=SYSTEM)
+    assert "不承認" in versions.refusal(client, url, version).text
+
+
+def test_an_old_page_keeps_what_a_colleague_changed_of_the_ward_side(staff, meeting):
+    name_ward_speakers(meeting, titles=["総務部長", "税務課長"], actor=SYSTEM)
+    visitor = Visitor(staff)
+    page = visitor.open(reverse("name_ward_side", args=[meeting.pk]))
+    assert page.response.text.count('name="shown_titles"') == 1
+    name_ward_speakers(meeting, titles=["総務部長", "収納課長"], actor=SYSTEM)
+    visitor.press(page, page.primary()[0], {f"explainer-{meeting.items.last().pk}": "収納係長"})
+    assert set(ward_side_of(meeting)) == {"総務部長", "収納課長", "収納係長"}
 
 
 def test_speech_stays_in_the_box_that_it_was_entered_in(client, meeting):

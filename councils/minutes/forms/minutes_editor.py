@@ -13,7 +13,7 @@ from django.http import QueryDict
 from common.municipality import localize_lazy
 from common.validators import long_text, text_up_to
 from councils.minutes.absentees import absentees
-from councils.minutes.arrangement import OPENING, Section, agenda_lines, arranged, sections_of
+from councils.minutes.arrangement import OPENING, Section, agenda_lines, arranged, sections_of, words_of
 from councils.minutes.changes import following_headings
 from councils.minutes.drafting import explanation_of
 from councils.minutes.forms.minutes import SPEAKERS
@@ -54,6 +54,7 @@ class MinutesEditorForm(SpeakerFieldsForm):
     after = forms.ModelChoiceField(Utterance.objects.none(), label="挿入位置", required=False)  # for programs
     token = forms.UUIDField(widget=forms.HiddenInput, initial=uuid.uuid4)
     shown = forms.CharField(widget=forms.HiddenInput, max_length=64)
+    seen = forms.CharField(widget=forms.HiddenInput, required=False)  # the digest of the whole minutes
 
     def __init__(self, data: QueryDict | None = None, *, minutes: Minutes, page: str | None = None) -> None:
         super().__init__(None if data is None else data.copy())
@@ -61,6 +62,7 @@ class MinutesEditorForm(SpeakerFieldsForm):
         self.minutes = minutes
         self.lines = agenda_lines(minutes.meeting)
         rows = arranged(minutes, self.lines)
+        self.initial["seen"] = _digest([*(getattr(minutes, name) for name in HEADINGS), *map(words_of, rows)])
         self.sections = sections_of(rows, self.lines)
         self.absent = absentees(minutes, rows)
         self.page = Paginator([row for row in rows if not row.kind], PER_PAGE).get_page(page)
@@ -123,6 +125,11 @@ class MinutesEditorForm(SpeakerFieldsForm):
 
     def _is_changed(self, key: str, names: Sequence[str]) -> bool:
         return self._typed(names) != self.initial[key]
+
+    @property
+    def is_outdated(self) -> bool:
+        """Return whether a colleague or the meeting's record has changed the minutes since the page was opened."""
+        return self.cleaned_data["seen"] not in ("", self.initial["seen"])
 
     @property
     def heading_fields(self) -> list[forms.BoundField]:

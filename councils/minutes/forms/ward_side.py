@@ -105,6 +105,8 @@ class WardSpeakersForm(SpeakerFieldsForm):
             help_text="職名を「、」で区切ります。",
         )
         self.initial["titles"] = "、".join(self.named)
+        self.fields["shown_titles"] = forms.CharField(widget=forms.HiddenInput, required=False)
+        self.initial["shown_titles"] = self.initial["titles"]
         self.add_offers(meeting, items, self.named)
         self.add_explainers(items)
 
@@ -114,8 +116,18 @@ class WardSpeakersForm(SpeakerFieldsForm):
         return [self.explainer_fields(item) for item in self.explained]
 
     def clean(self) -> dict[str, Any]:
+        if "shown_titles" in self.data and not self.errors:
+            self._keep_later_changes()
         self.clean_speakers("titles")
         return self.cleaned_data
+
+    def _keep_later_changes(self) -> None:
+        """The page stays open through a meeting, while a colleague may add or remove a title."""
+        shown = titles_in(self.cleaned_data["shown_titles"])
+        stored = titles_in(self.initial["titles"])
+        kept = [title for title in titles_in(self.cleaned_data["titles"]) if title in stored or title not in shown]
+        added = [title for title in stored if title not in shown]
+        self.cleaned_data["titles"] = "、".join([*kept, *added])
 
     def arguments(self) -> dict[str, Any]:
         """Return the arguments of `name_ward_speakers`."""

@@ -2,6 +2,7 @@
 
 from typing import Any
 
+from django.db.models import Model
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404
 from django.urls import reverse
@@ -175,6 +176,10 @@ class SettleMinutesView(MinutesFormView):
     form_takes = {"minutes": "object"}
     service = services.settle_minutes
     heading = "会議要録の確定"
+
+    def get_shown_rows(self) -> list[Model]:
+        """A draft prints from the meeting's record."""
+        return [self.object, self.object.meeting]
 
     @property
     def asks_approval(self) -> bool:

@@ -100,8 +100,10 @@ def _go_on(request: SignedInRequest, form: MinutesEditorForm, added: list[Uttera
             return f"{here}#said-{moved.pk}"
         if then == "add" and moved:
             return f"{reverse('add_utterance', args=[minutes.pk])}?after={moved.pk}"
-        if then in ("send", "settle") and has_doubts:
-            messages.warning(request, "保存のみ行いました。確認後に、もう一度操作してください。")
+        is_unseen = then == "settle" and form.is_outdated
+        if then in ("send", "settle") and (has_doubts or is_unseen):
+            cause = "画面を開いた後に、会議の記録または会議要録が変更されたため、" if is_unseen else ""
+            messages.warning(request, f"{cause}保存のみ行いました。確認後に、もう一度操作してください。")
         elif then == "send":
             services.send_minutes(minutes, actor=request.user)
             messages.success(request, sent_message(request.user))

@@ -1,6 +1,6 @@
 """Puts an incident's issued report among a meeting's papers, and counts a packet's sending as that of its letters."""
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from contextlib import suppress
 from datetime import date
 
@@ -12,7 +12,7 @@ from councils.papers.packet_contents import is_outdated
 from councils.papers.readiness import UNDER_WAY
 from councils.papers.services import add_paper
 from dispatches.models import Dispatch, Status, Way
-from dispatches.services.afterwards import record_sending
+from dispatches.services.afterwards import record_sending, revoke_sending
 from files.services import content_of
 from history.errors import DomainError
 from history.writing import SYSTEM, Actor
@@ -47,12 +47,31 @@ def send_enclosures(packet: Distribution, *, on: date) -> None:
     """
     if packet.distributed_on is None or packet.paper_id is not None or is_outdated(packet):
         return
+    for dispatch in _enclosed(packet, Status.ISSUED):
+        with suppress(DomainError, ValidationError):
+            record_sending(dispatch, sent_on=packet.distributed_on, way=Way.OTHER, on=on, actor=SYSTEM)
+
+
+def correct_enclosures(packet: Distribution, former_day: date, *, on: date) -> None:
+    """Move or revoke the sendings that the packet gave its letters, unless another packet left on that day too."""
+    others = packet.meeting.distributions.filter(paper=None, distributed_on=former_day)
+    if packet.paper_id is not None or others.exists():
+        return
+    for dispatch in _enclosed(packet, Status.SENT):
+        if dispatch.sent_on != former_day or dispatch.way != Way.OTHER:
+            continue
+        with suppress(DomainError, ValidationError):
+            if packet.distributed_on is None:
+                revoke_sending(dispatch, reason="資料一式を未送付に戻したため", on=on, actor=SYSTEM)
+            else:
+                record_sending(dispatch, sent_on=packet.distributed_on, way=Way.OTHER, on=on, actor=SYSTEM)
+
+
+def _enclosed(packet: Distribution, status: Status) -> Iterator[Dispatch]:
     digests = packet.meeting.papers.filter(is_removed=False, file__isnull=False).values("file__digest")
     enclosed = {
         CouncilLetter.PAPER_KIND: CouncilLetter.objects.filter(kind=LetterKind.CONSULTATION, file__digest__in=digests),
         Statement.PAPER_KIND: Statement.objects.filter(kind=StatementKind.COUNCIL_REPORT, file__digest__in=digests),
     }
     for kind, rows in enclosed.items():
-        for dispatch in Dispatch.objects.filter(kind=kind, row__in=rows.values("pk"), status=Status.ISSUED):
-            with suppress(DomainError, ValidationError):
-                record_sending(dispatch, sent_on=packet.distributed_on, way=Way.OTHER, on=on, actor=SYSTEM)
+        yield from Dispatch.objects.filter(kind=kind, row__in=rows.values("pk"), status=status)

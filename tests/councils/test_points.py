@@ -1,6 +1,6 @@
 """A 諮問 on a point of a filing is the same item as the filing's report, and speaks of the point alone."""
 
-from datetime import date
+from datetime import date, timedelta
 
 import pytest
 from django.urls import reverse
@@ -13,14 +13,14 @@ from councils.agenda.services.agenda import put_on_agenda, remove_agenda_item
 from councils.agenda.services.carry_overs import add_carried_items, carried_over
 from councils.agenda.services.points import choose_ground, consult_on_point, withdraw_point
 from councils.letters import queries
+from councils.meetings.services.distributions import record_distribution
 from councils.meetings.services.outcomes import carry_over, settle_items, undo_outcome
 from councils.models import AgendaItem, BlockKind, Consultation, CouncilLetter, LetterKind, Method, Result
-from councils.papers.enclosures import send_enclosures
 from councils.papers.filings import add_filing_papers
 from councils.papers.packet import print_packet
 from councils.papers.services import add_paper, distribute
-from dispatches.models import Dispatch
-from dispatches.services.afterwards import revoke_sending
+from dispatches.models import Dispatch, Way
+from dispatches.services.afterwards import record_sending, revoke_sending
 from history.errors import DomainError
 from history.writing import SYSTEM
 from notices.models import Notice
@@ -199,7 +199,15 @@ def test_the_letter_follows_its_paper_in_the_packet_and_is_sent_with_it(item):
     dispatch = Dispatch.objects.get(kind=letter.PAPER_KIND)
     if dispatch.sent_on:
         revoke_sending(dispatch, reason="誤りのため", on=today, actor=SYSTEM)
-    send_enclosures(distribute(item.meeting, content, actor=SYSTEM), on=today)
+    packet = distribute(item.meeting, content, actor=SYSTEM, is_sent=False)
+    tomorrow = today + timedelta(days=1)
+    for day in (today, tomorrow, None):
+        record_distribution(packet, distributed_on=day, on=tomorrow, actor=SYSTEM)
+        dispatch.refresh_from_db()
+        assert dispatch.sent_on == day
+    record_sending(dispatch, sent_on=today, way=Way.LETTER, on=today, actor=SYSTEM)
+    for day in (today, None):
+        record_distribution(packet, distributed_on=day, on=today, actor=SYSTEM)
     dispatch.refresh_from_db()
     assert dispatch.sent_on == today
 

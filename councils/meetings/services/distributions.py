@@ -9,7 +9,7 @@ from django.utils import timezone
 from common.wareki import format_date
 from councils.meetings.locks import locked_meeting
 from councils.models import Distribution
-from councils.papers.enclosures import send_enclosures
+from councils.papers.enclosures import correct_enclosures, send_enclosures
 from history.writing import Actor
 
 
@@ -19,10 +19,14 @@ def record_distribution(
 ) -> Distribution:
     """Store the day of sending, or with None that it was not sent after all. Raises ValidationError."""
     locked_meeting(distribution.meeting, actor, "record_distribution")
+    distribution.refresh_from_db()
+    former_day = distribution.distributed_on
     made_on = timezone.localdate(distribution.file.stored_at)
     if distributed_on is not None and not made_on <= distributed_on <= on:
         message = f"作成した日（{format_date(made_on)}）から本日までの日にしてください。"
         raise ValidationError({"distributed_on": message})
     distribution.store_as(actor, action="record_distribution", distributed_on=distributed_on)
+    if former_day is not None and former_day != distributed_on:
+        correct_enclosures(distribution, former_day, on=on)
     send_enclosures(distribution, on=on)
     return distribution

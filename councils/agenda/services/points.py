@@ -94,7 +94,7 @@ def choose_ground(item: AgendaItem, *, ground: str, actor: Actor) -> Consultatio
 
 def _locked_open_item(item: AgendaItem, actor: Actor, action: str) -> AgendaItem:
     locked_meeting(item.meeting, actor, action)
-    item = AgendaItem.objects.get(pk=item.pk)
+    item = AgendaItem.objects.select_for_update(of=("self",)).get(pk=item.pk)  # a result locks only the item
     if item.is_removed:
         raise DomainError("この議題は、次第から削除されています。会議のページから、改めて操作してください。")
     if Outcome.objects.filter(item=item, is_undone=False).exists():

@@ -27,7 +27,7 @@ def begin_public_notice(party: AppealParty, *, happened_on: date, note: str, on:
     if public_notice_of(party):
         raise OutOfTurn("公示送達を開始済みです。日付の誤りは、「処理の経過」で登録を取り消してから改めます。")
     if party.letters.filter(kind=LetterKind.RULING, status=LetterStatus.DRAFT).exists():
-        raise OutOfTurn("裁決書が下書きです。「まだ送付していない」を選択して発出してから、登録してください。")
+        raise OutOfTurn("裁決書が下書きです。発出してから、登録してください。")
     require_day(party.case, "公示を始めた日", happened_on, on)
     first = owed(party)[RULING_TOLD]
     if dispatch := _dispatch_of(party):

@@ -115,7 +115,10 @@ def _target(source: TaskSource, task: Task) -> date | None:
     if task.state[0] == "returned":
         allowed = min(WEEK, allowed)
     last = start + timedelta(days=allowed)
-    return Countdown.to(last, start).until or last
+    target = Countdown.to(last, start).until or last
+    if allowed and not source.is_urgent:  # what arrives on Friday evening is not late on Monday morning
+        return max(target, rolled(start + timedelta(days=1)))
+    return target
 
 
 def urgency(row: Row) -> tuple[int, int, bool, int, int]:

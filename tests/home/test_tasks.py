@@ -124,6 +124,12 @@ def test_undated_work_has_a_target_day(inbox, arrived, target):
     assert row.target == target
 
 
+@pytest.mark.parametrize(("code", "days"), [("papers_to_approve", 0), ("stay_applications", -3)])
+def test_only_urgent_work_of_friday_is_late_on_monday(inbox, code, days):
+    (row,) = inbox(source(code, [None], since=date(2026, 5, 29))).own.rows
+    assert row.days == days
+
+
 def test_many_alike_share_a_row_that_holds_none_of_a_later_week(inbox):
     own = inbox(source("inspections", range(-20, 70))).own
     assert headed(own) == [("期限超過", [(-20, 25)])]

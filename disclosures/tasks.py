@@ -65,6 +65,8 @@ _VERBS = {
     StepCode.NOTICE: "決定を通知する",
     StepCode.REFER: "所管課に照会する",
     StepCode.DOCUMENTS: "対象文書を特定する",
+    StepCode.COPY: "写しを作成する",
+    StepCode.COPY_CHECK: "写しの承認の状況を確認する",
     StepCode.EXECUTE: "開示を実施する",
     StepCode.SEND: "写しを送付する",
     StepCode.REFUND: "過納の費用を還付する",
@@ -262,6 +264,9 @@ class RequestsToFinish(TaskSource):
         step = current(steps) or awaited(steps)
         if step and isinstance(step.wait, RequestWait):
             return _as_wait(self.line(row, since=since, detail=step.note), step.wait, self.day)
+        if step and step.code == StepCode.COPY_CHECK:  # whoever may approve it has a task of CopiesToCheck
+            task = self.line(row, verb=verb_of(step.code), since=since, detail="写しの承認を待っています。")
+            return replace(task, is_awaited=since is not None and (self.day - since).days <= WEEK)
         if step:
             button = "送付を登録" if step.code == StepCode.SEND else self.button
             priority = None if step.code == StepCode.CLOSE else Priority.PROMPT  # the requester is waiting

@@ -32,9 +32,10 @@ def copies(progress: Progress) -> Iterator[Step]:
     left = [one for one in drafts if one.copy is None or one.copy.state != CopyState.APPROVED]
     if left:
         due = [one for one in left if one.document.outcome_id in awaited]
-        first = (due or left)[0]
+        first = min(due or left, key=lambda draft: draft.pending is not None)
+        code = StepCode.COPY_CHECK if first.pending else StepCode.COPY
         button = Button("写しを確認" if first.pending else "墨塗りを編集", first.url)
-        yield Step(_TITLE, optional=not due, links=links, button=button)
+        yield Step(_TITLE, code=code, optional=not due, links=links, button=button)
     elif drafts:
         yield Step(_TITLE, done=True, links=links)
     elif bare:

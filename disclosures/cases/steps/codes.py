@@ -14,6 +14,8 @@ class StepCode(StrEnum):
     DECIDED = "decided"
     NOTICE = "notice"
     ORIGINALS = "originals"
+    COPY = "copy"
+    COPY_CHECK = "copy_check"
     EXECUTE = "execute"
     SEND = "send"
     REFUND = "refund"

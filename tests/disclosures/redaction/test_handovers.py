@@ -81,6 +81,20 @@ def copy_second(built):
     return approve(built.second, built.checker)
 
 
+def test_a_copy_that_waits_for_its_check_is_not_its_makers_task_for_a_week(built):
+    def task_after(days):
+        (group,) = groups(built.maker, ON + timedelta(days), "requests_to_finish")
+        return group.rows[0].verb, group.rows[0].is_awaited
+
+    disclosed(built.first)
+    hide(built.second, "避難先")
+    finished(built.second, built.maker)
+    assert task_after(0) == ("写しを作成する", False)
+    submitted(built.second, built.maker)
+    assert task_after(7) == ("写しの承認の状況を確認する", True)
+    assert task_after(8) == ("写しの承認の状況を確認する", False)
+
+
 def test_a_request_does_not_close_over_a_document_whose_copy_never_left(built):
     outcome, office = disclosed(built.first), browser(built.maker)
     with rolled_back("a program, which names no documents"):
@@ -92,7 +106,7 @@ def test_a_request_does_not_close_over_a_document_whose_copy_never_left(built):
     assert "文書2は交付できません。承認済みの写しがありません" in press(office, page, "を登録", **both).text
     press(office, page, "を登録", **PAID)
     (tasks,) = groups(built.maker, ON, "requests_to_finish")
-    assert [one.verb for one in tasks.rows] == ["写しの作成を行う", "申出のない請求者に連絡する"]
+    assert [one.verb for one in tasks.rows] == ["写しを作成する", "申出のない請求者に連絡する"]
     for days in (0, 400):
         with refused(NotFinished, match="^終了できません。文書2を交付していません"):
             close_request(outcome.case, **CLOSING | {"on": ON + timedelta(days)})

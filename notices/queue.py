@@ -14,7 +14,7 @@ from django.db.models import Case, Count, Max, Min, Q, QuerySet, When
 from django.dispatch import receiver
 from django.utils import timezone
 from django_tasks import TaskResultStatus
-from django_tasks.signals import task_finished
+from django_tasks_db.compat import task_finished  # the worker sends Django's own signal where Django has one
 from django_tasks_db.models import DBTaskResult, get_date_max
 
 from common.shutdown import Stopped

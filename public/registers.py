@@ -213,7 +213,7 @@ def sizes(setting: Setting) -> list[tuple[Register, int]]:
         rows = register.rows(setting, setting.today)
         bare = rows.model.objects.filter(pk__in=rows.values("pk")).order_by()
         counts.append(bare.values_list(Value(register.code)).annotate(size=Count("pk")))
-    by_code = dict(counts[0].union(*counts[1:]))
+    by_code = dict(counts[0].union(*counts[1:]).order_by())
     return [(register, by_code[register.code]) for register in registers]
 
 

@@ -170,7 +170,7 @@ class ProposalsOfAbolished(Leftovers):
 
     def links(self, rows: Sequence[Any]) -> Iterable[tuple[int, int]]:
         first, *rest = (one.filter(proposal__in=rows).values_list("proposal", field) for one, field in self._sheets())
-        return first.union(*rest)
+        return first.union(*rest).order_by()
 
     def leftover(self, misfit: Misfit, abolished: ActivityVersion) -> None:
         misfit.remedies = [remedy("案件を取下げ", "withdraw_proposal", misfit.row)]

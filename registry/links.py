@@ -113,7 +113,7 @@ def with_boxes(versions: QuerySet, keys: Iterable[str], day: date) -> QuerySet:
 def _numbers(wanted: list[int], day: date) -> dict[tuple[str, int], int]:
     """{(kind, business): number}, without zeros; one statement."""
     parts = [_grouped(kind, wanted, day) for kind in kinds()]
-    rows = parts[0].union(*parts[1:], all=True) if parts else []
+    rows = parts[0].union(*parts[1:], all=True).order_by() if parts else []
     return {(row["link_kind"], row["business"]): row["number"] for row in rows}
 
 

@@ -117,7 +117,7 @@ class Declarations:
         self.carried = {row.fiscal_year: row for row in CarriedOverYear.objects.all()}
         declared = RegisterCompletion.objects.order_by().values_list("register", "from_year")
         presumed = PresumedCompletion.objects.values_list("register", Value(_PRESUMED, IntegerField()))
-        rows = list(declared.union(presumed))
+        rows = list(declared.union(presumed).order_by())
         self._from_year = {register: year for register, year in rows if year != _PRESUMED}
         self._presumed = frozenset(register for register, _ in rows if register not in self._from_year)
 

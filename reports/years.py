@@ -36,4 +36,4 @@ def _years_with_figures() -> list[int]:
         model.objects.order_by().values_list("fiscal_year", flat=True)
         for model in (AnnualReport, CarriedOverYear, DisclosureRequest)
     )
-    return list(first.union(*others))
+    return list(first.union(*others).order_by())

@@ -137,7 +137,7 @@ class Proposal(CountedSaves, DepartmentScoped, TrackedModel, HasPage):
 
     def parents_to_lock(self) -> QuerySet[Activity]:
         sheets = [kind.model.objects.filter(proposal=self.pk).order_by().values("activity") for kind in _KINDS.values()]
-        return Activity.objects.filter(pk__in=sheets[0].union(*sheets[1:]))
+        return Activity.objects.filter(pk__in=sheets[0].union(*sheets[1:]).order_by())
 
     @property
     def owner(self) -> Department:

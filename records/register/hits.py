@@ -54,7 +54,7 @@ def alone(code: str) -> Callable[[User, Collection[int], Collection[int], date],
 def shown(user: User, asked: Mapping[str, Asked], day: date) -> dict[str, Presented]:
     """How hits are shown, kind by kind: by identity the version that holds on `day`, by undecided version itself."""
     parts = [_lines(code, user, *both) for code, both in asked.items()]
-    lines = parts[0].union(*parts[1:], all=True) if len(parts) > 1 else parts[0]
+    lines = parts[0].union(*parts[1:], all=True).order_by() if len(parts) > 1 else parts[0]
     chosen: dict[str, dict[int, Any]] = {code: {} for code in asked}
     drafts: dict[str, dict[int, Shown]] = {code: {} for code in asked}
     rows = [SimpleNamespace(**dict(zip(_COLUMNS, line, strict=True))) for line in lines]

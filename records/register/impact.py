@@ -92,7 +92,9 @@ def _partner(kind: RecordKind, user: User, pk: int, day: date) -> Subject:
     first, *rest = (one.model.objects.as_of(day).order_by().values_list("partner_name") for one in _PARTNER_KINDS)
     related = related_name_keys(record)
     found = {
-        name for (name,) in first.union(*rest) if key and (search_key(name) == key or partner_key(name) in related)
+        name
+        for (name,) in first.union(*rest).order_by()
+        if key and (search_key(name) == key or partner_key(name) in related)
     }
     names = sorted(found | {record.partner_name})
     others = [name for name in names if name != record.partner_name]

@@ -142,7 +142,7 @@ def unasked_count(survey: Survey) -> int:
         due = kind.model.objects.filter(_meanwhile(survey.fiscal_year), **{kind.identity: OuterRef(kind.identity)})
         gone = SurveyRow.objects.filter(~Exists(due), survey=survey, in_scope=True).exclude(**{kind.identity: None})
         parts.append(gone.order_by().values(code=code, identity=F(kind.identity)))
-    return parts[0].union(*parts[1:], all=True).count()
+    return parts[0].union(*parts[1:], all=True).order_by().count()
 
 
 def last_year(survey: Survey, rows: Iterable[SurveyRow]) -> dict[Key, int]:

@@ -165,7 +165,10 @@ def _count(sources: list[TaskSource], own: Callable[[TaskSource], QuerySet]) -> 
     """By the key of their source; one query."""
     total = Count("pk", distinct=True)
     parts = [own(one).order_by().values(nth=Value(nth)).annotate(total=total) for nth, one in enumerate(sources)]
-    return {sources[one["nth"]].key: one["total"] for one in parts[0].union(*parts[1:], all=True)} if parts else {}
+    if not parts:
+        return {}
+    rows = parts[0].union(*parts[1:], all=True).order_by()  # Django 6.1 would apply the first model's ordering
+    return {sources[row["nth"]].key: row["total"] for row in rows}
 
 
 def _computed(source: TaskSource, rows: QuerySet, ahead: bool) -> Found:

@@ -117,7 +117,7 @@ class PrecedentListView(ListView):
             _open(model).filter(proposal__in=brought).exclude(partner_name="").order_by().values_list("partner_name")
             for model in _WITH_PARTNER
         ]
-        return sorted({(name, name) for (name,) in names[0].union(*names[1:])})
+        return sorted({(name, name) for (name,) in names[0].union(*names[1:]).order_by()})
 
     def filter_partner(self, rows: Any, name: str) -> Any:
         """Items whose file has a record with the 相手方, by the name as printed."""

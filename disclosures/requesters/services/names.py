@@ -169,7 +169,7 @@ def _people(case: DisclosureRequest) -> Iterator[dict[str, str]]:
         .values_list(*(name if hasattr(model, name) else models.Value("", models.TextField()) for name in columns))
         for model in (RequesterIdentity, ThirdParty, AppealParty)
     )
-    for row in first.union(*others):
+    for row in first.union(*others).order_by():
         yield {name: case.key.decrypt(token) for name, token in zip(columns, row, strict=True) if token}
 
 

@@ -62,6 +62,7 @@ from web.tasks import Calendar, Due, Priority, Task, TaskSource, register
 from web.tasks.arrivals import first_of, first_written, last_of, last_written, local_day
 
 _QUARTER = timedelta(days=90)
+_PREPARATION = timedelta(days=14)  # of a meeting without a 資料の期限
 # What comes next for the minutes in each state, as verb, button and detail; "": they were not begun.
 _NEXT = {
     "": ("会議要録を作成する", "作成", ""),
@@ -146,8 +147,10 @@ class MeetingsAhead(Secretariats):
         elif not is_due and row.has_packet and self._has_sent_all(row):
             task = self.line(row, verb="会議の開催を待つ", detail=detail, is_awaited=True)
             return replace(task, countdown=Countdown((row.held_on - self.day).days))
+        begins_on = self.day if step else row.papers_due_on or row.held_on - _PREPARATION
         # A meeting is held on its day, also on a closed one.
-        return self.line(row, detail=detail, countdown=Countdown((row.held_on - self.day).days), **step)
+        countdown = Countdown((row.held_on - self.day).days)
+        return self.line(row, detail=detail, countdown=countdown, begins_on=begins_on, **step)
 
     def _has_sent_all(self, meeting: Meeting) -> bool:
         if not Dispatch.objects.of(NOTICE_KIND, meeting.pk).filter(status=DispatchStatus.SENT).exists():

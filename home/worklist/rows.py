@@ -74,7 +74,10 @@ class Row(NamedTuple):
         """A task without a day is, if its source allows no time."""
         if self.is_prompt and self.task.countdown:
             return True
-        return self.days <= (days_in_view(self.source.day) if self.day else 0)
+        today = self.source.day
+        if self.task.begins_on and (self.task.begins_on - today).days <= days_in_view(today):
+            return True
+        return self.days <= (days_in_view(today) if self.day else 0)
 
     @property
     def is_current(self) -> bool:

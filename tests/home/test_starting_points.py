@@ -62,6 +62,12 @@ def test_the_secretariat_begins_with_the_next_meeting_that_is_still_to_come():
     assert page.xpath("(//main//section)[1]//a/@href") == [meetings[1].get_absolute_url()]
 
 
+def test_a_meeting_is_a_row_from_the_week_in_which_its_papers_are_due():
+    meeting_of(TermFactory(ends_on=None), date(2025, 6, 27), papers_due_on=date(2025, 6, 13))
+    secretary = person(Role.SECRETARIAT)
+    assert [inbox_of(secretary, date(2025, 6, day)).own.current.total for day in (2, 9, 16)] == [0, 1, 1]
+
+
 def test_the_auditor_begins_with_the_search_and_the_latest_verification():
     auditor = person(Role.AUDITOR)
     assert "未実施" in home_of(auditor).text

@@ -190,8 +190,11 @@ def test_the_menu_counts_the_rows_alone_and_a_case_that_waits_in_two_ways_once()
     reported(department)
     person(Role.SECRETARIAT)
     both = {"activity_list": 1, "incident_list": 1}
-    for role, counts, rows in ((Role.OFFICE, both | {"proposal_list": 1}, 3), (Role.CLERK, both, 1)):
-        client = signed_in(person(role, department) if role == Role.CLERK else person(role))
+    for role, counts, rows in (
+        (Role.OFFICE, both | {"proposal_list": 1, "activity_list": 2}, 3),
+        (Role.CLERK, both, 1),
+    ):
+        client = signed_in(person(role, department))
         home = client.get(reverse("home"))
         total = len(home.context["inbox"].own.current.rows)
         assert total == rows

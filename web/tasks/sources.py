@@ -56,6 +56,7 @@ class Task:
     case: str = ""  # the key of its case, if not by `case_field`. The tasks of one case are one row of the home
     concerns_head: bool = False  # the head has it at once, although the staff have its source too
     is_unattended: bool = False  # the office has it, because its 課 has no account
+    begins_on: date | None = None  # where the work begins well before its day: it is a row from this week on
     priority: Priority | None = None  # if not that of its source
 
 

@@ -122,6 +122,7 @@ class MeetingsAhead(Secretariats):
         packets = Distribution.objects.filter(meeting=OuterRef("pk"), paper=None)
         counted = rows.annotate(
             reply_by=F("convocation__reply_by"),
+            changed_at=last_written(Meeting),
             has_packet=Exists(packets),
             packet_sent_on=Subquery(packets.values("distributed_on")[:1]),
             asked=Count("items", filter=kept & is_asked),
@@ -138,19 +139,27 @@ class MeetingsAhead(Secretariats):
         step = {}
         if is_due:
             step = {"verb": "会議の結果を記録する", "button": "記録", "step_url": reverse("run_meeting", args=[row.pk])}
-        if not is_due and (moved := next(readiness.moved_since(row), None)):
-            detail, step = moved.words, {"verb": "開催通知を再発出する", "button": "再発出"}
-        elif not is_due and row.has_packet and is_outdated(row.distributions.filter(paper=None).first()):
+        elif reissue := self._reissue_task(row):
+            return reissue
+        elif row.has_packet and is_outdated(row.distributions.filter(paper=None).first()):
             detail, step = OUTDATED, {"verb": "資料一式を再作成する", "button": "再作成"}
-        elif not is_due and row.has_packet and row.packet_sent_on is None:
+        elif row.has_packet and row.packet_sent_on is None:
             step = {"verb": "資料一式を送付する", "button": "送付"}
-        elif not is_due and row.has_packet and self._has_sent_all(row):
+        elif row.has_packet and self._has_sent_all(row):
             task = self.line(row, verb="会議の開催を待つ", detail=detail, is_awaited=True)
             return replace(task, countdown=Countdown((row.held_on - self.day).days))
         begins_on = self.day if step else row.papers_due_on or row.held_on - _PREPARATION
         # A meeting is held on its day, also on a closed one.
         countdown = Countdown((row.held_on - self.day).days)
         return self.line(row, detail=detail, countdown=countdown, begins_on=begins_on, **step)
+
+    def _reissue_task(self, row: Any) -> Task | None:
+        """Owed at once, since the members still go by the old notice. From the 決裁依頼 on, its dispatch has it."""
+        moved = next(readiness.moved_since(row), None)
+        if moved is None or Dispatch.objects.of(NOTICE_KIND, row.pk).submitted().exists():
+            return None
+        task = self.line(row, verb="開催通知を再発出する", button="再発出", detail=moved.words, countdown=None)
+        return replace(task, target=local_day(row.changed_at))
 
     def _has_sent_all(self, meeting: Meeting) -> bool:
         if not Dispatch.objects.of(NOTICE_KIND, meeting.pk).filter(status=DispatchStatus.SENT).exists():

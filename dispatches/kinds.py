@@ -69,6 +69,7 @@ class PaperKind:
     route: str
     read_action: str
     print_route = ""
+    issue_label = "発出"  # the home's button once it is approved
     case_model: type[Model] | None = None  # to which `Dispatch.case` leads
     desk = OFFICE
     ways: Sequence[str] = ()

@@ -18,6 +18,7 @@ _VERBS = {
     "書類を確認": "書類を見直す",
     "作成": "訂正・再送の書類を作成する",
     "発出": "書類を発出する",
+    "公開": "書類を公開する",
     "再送": "返戻された書類を再送する",
     "送付を登録": "書類を送付する",
     "決裁を記録": "事後の決裁を記録する",
@@ -91,7 +92,9 @@ class PapersToSend(Dispatches):
             button = "作成"
             url = desk or row.get_absolute_url()
         elif row.status == Status.DRAFT:
-            state, button, url = ("decided", "決裁済"), "発出", desk or row.paper_kind.issue_url(row)
+            state = ("decided", "決裁済")
+            button = row.paper_kind.issue_label
+            url = desk or row.paper_kind.issue_url(row)
         elif row.is_returned:
             state, button, url = ("returned", "返戻"), "再送", row.get_absolute_url()
         elif row.status == Status.ISSUED:

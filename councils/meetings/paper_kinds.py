@@ -120,6 +120,7 @@ class Convocations(PaperKind):
 
 class PublishedMinutes(PaperKind):
     code, label, model, desk = minutes_services.PAPER_KIND, "会議要録の公開", Minutes, COUNCIL
+    issue_label = "公開"
     action, route, read_action = "publish_minutes", "view_minutes", "view_minutes"
 
     def issue_url(self, dispatch: Dispatch) -> str:

@@ -289,6 +289,17 @@ def test_an_outdated_notice_or_packet_is_the_secretariats_task(staff):
     told = {"told_day": meeting.held_on, "told_time": meeting.starts_at, "told_place": "別の会議室"}
     notice = Convocation(meeting=meeting, **told).save_as(SYSTEM, action="convene_meeting")
     distribute(meeting, pdf(), actor=SYSTEM, source_digest="0" * 64)
-    assert [one.verb for one in tasks(staff, "meetings")] == ["開催通知を再発出する"]
+    (task,) = tasks(staff, "meetings")
+    assert (task.verb, task.target, task.countdown) == ("開催通知を再発出する", timezone.localdate(), None)
     notice.store_as(SYSTEM, action="convene_meeting", told_place=meeting.place)
     assert [one.verb for one in tasks(staff, "meetings")] == ["資料一式を再作成する"]
+
+
+@pytest.mark.parametrize(("days", "is_offered"), [(-1, False), (0, True), (8, False)])
+def test_a_second_notice_offers_the_reply_day_only_while_it_is_possible(secretary, days, is_offered):
+    meeting = planned()
+    day = timezone.localdate() + timedelta(days)
+    Convocation(meeting=meeting, reply_by=day).save_as(SYSTEM, action="convene_meeting")
+    context = secretary.get(page("convene_meeting", meeting)).context
+    assert context["form"].initial.get("reply_by") == (day if is_offered else None)
+    assert "庁議室" in context["fragment"]

@@ -166,6 +166,13 @@ def test_a_convocation_is_approved_as_typed_and_a_second_one_names_the_first(des
         meeting.save_as(SYSTEM, action="edit_meeting")
         assert secretary.post(url, form).status_code == 422
     assert secretary.post(url, form).status_code == 303
+    with rolled_back():
+        meeting.refresh_from_db()
+        meeting.store_as(SYSTEM, action="edit_meeting", place="別の会議室")
+        colleague = person(Role.SECRETARIAT, desk.department)
+        assert groups(colleague)["meetings"].rows[0].button == "再発出"
+        assert secretary.post(url, boxes(secretary, url) | {"submit_for_approval": "1"}).status_code == 303
+        assert groups(colleague)["meetings"].rows[0].button != "再発出"
     choose(Mode.NONE)
     second = convene_meeting(meeting, actor=SYSTEM).convocation
     dispatch.refresh_from_db()
@@ -201,6 +208,7 @@ def test_minutes_are_published_after_their_approval(desk):
     assert clerk.post(url, AS_OFFERED)["Location"] == reverse("meeting_minutes", args=[minutes.meeting_id])
     approve_dispatch(Dispatch.objects.latest("pk"), on=TODAY, actor=desk.head)
     assert groups(desk.clerk)["papers_to_send"].rows[0].url == url
+    assert groups(desk.clerk)["papers_to_send"].rows[0].verb == "書類を公開する"
     assert {"minutes", "papers_to_send"} & set(groups(person(Role.SECRETARIAT, desk.department))) == {"papers_to_send"}
     assert clerk.post(url).status_code == 303
     minutes.refresh_from_db()

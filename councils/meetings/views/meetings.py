@@ -159,6 +159,8 @@ class ConveneMeetingView(IssueMixin, MeetingFormView):
     def get_initial(self) -> dict[str, Any]:
         notice = Convocation.objects.filter(meeting=self.object).first()
         kept = {name: getattr(notice, name) for name in ("text", "reply_by", "has_seal")} if notice else {}
+        if notice and notice.reply_by and not self.today <= notice.reply_by <= self.object.held_on:
+            kept["reply_by"] = None
         is_typed = notice and notice.issuer != signature(None, self.object.convened_on or self.today)
         earlier = notice.issuer if notice and is_typed else ""
         return kept | {"issuer": renewed_signature(earlier, self.today) if earlier else signature(None, self.today)}

@@ -193,7 +193,7 @@ class Candidates(Secretariats, Proposals):
     """Accepted proposals that are on no agenda yet."""
 
     code, title, order = "candidates", "付議待ちの案件", 51
-    verb, button = "案件を会議の次第に追加する", "次第に追加"
+    verb, button = "案件を次第に追加する", "次第に追加"
     actions, counted_in = ("decide_proposal",), "meeting_list"
     queryset = candidates(BlockKind.CONSULTATION) | candidates(BlockKind.REPORT)
     arose = first_written(Proposal, "status")

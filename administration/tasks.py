@@ -19,7 +19,9 @@ from web.tasks.arrivals import first_written, last_written, local_day
 class AccessChanges(TaskSource):
     code, title, order = "access_changes", "権限の変更", 140
     priority = Priority.REVIEW
-    verb, button, assumed_days = "権限の変更を承認する", "承認", 3
+    verb = "権限の変更を承認する"
+    button = "承認"
+    assumed_days = 3
     actions, except_roles = ("approve_access_change",), [Role.AUDITOR]
     counted_in, list_url = "access_change_list", reverse_lazy("access_change_list")
     detail = "{row.actor_label}　{row.reason}"
@@ -39,7 +41,9 @@ class LayoutsToAdopt(TaskSource):
 
     code, title, order = "default_layouts", "初期値のままの様式", 205
     priority = Priority.HOUSEKEEPING
-    verb, button, assumed_days = "様式の文言を確認して採用する", "文言を確認", 90
+    verb = "様式の文言を確認して採用する"
+    button = "文言を確認"
+    assumed_days = 90
     actions, roles, counted_in = ("adopt_layout",), [Role.OFFICE], "layout_list"
     is_computed, announces_arrival = True, False
     queryset = SheetLayout.objects.filter(adopted_on=None)

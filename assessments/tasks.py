@@ -37,7 +37,8 @@ class Assessments(TaskSource):
     """What is under way, overdue, due soon or to be done now; the calendar has every day."""
 
     code, title, order = "assessments", "特定個人情報保護評価", 80
-    verb, button = "評価の手続を進める", "手続を確認"
+    verb = "評価の手続を進める"
+    button = "手続を確認"
     actions, roles = ("view_assessedwork",), [Role.CLERK, Role.HEAD, Role.OFFICE]
     counted_in, list_url = "assessed_work_list", reverse_lazy("assessed_work_list", query={"state": "pressing"})
     name = "{row.name}"

@@ -29,10 +29,13 @@ class Findings(TaskSource):
     """To be corrected, or to be confirmed as corrected; only the former has a deadline."""
 
     code, title, order = "audit_findings", "監査の指摘事項", 110
-    verb, button, assumed_days = "改善の報告を確認する", "報告を確認", 14
+    verb = "改善の報告を確認する"
+    button = "報告を確認"
+    assumed_days = 14
     actions = ("report_improvement", "confirm_improvement")
     counted_in, list_url = "finding_list", reverse_lazy("finding_list")
-    detail, due = "{row.audit.name}", "due_on"
+    detail = "{row.audit.name}"
+    due = "due_on"
     calendar = Calendar("findings", title, 100, actions=("view_auditfinding",))
     related, can_return = ["audit__department__parent"], True
     queryset = AuditFinding.objects.followed_up()
@@ -129,7 +132,8 @@ class PaperDrafts(TaskSource):
     """From the 決裁依頼 on, it is the task of its dispatch."""
 
     code, title, order = "audit_papers", "作成中の監査の資料", 112
-    verb, button = "監査の資料を仕上げて発出する", "資料を作成"
+    verb = "監査の資料を仕上げて発出する"
+    button = "資料を作成"
     actions, counted_in = ("edit_audit_paper",), "audit_list"
 
     def rows(self) -> QuerySet:
@@ -145,7 +149,9 @@ class TrailFaults(TaskSource):
     """Office and administrator have them among the problems of the running system."""
 
     code, title, order = "trail_faults", "履歴の検証", 4
-    verb, button, assumed_days = "履歴の異常を調査する", "異常を調査", 0
+    verb = "履歴の異常を調査する"
+    button = "異常を調査"
+    assumed_days = 0
     actions, roles, counted_in = ("view_trailcheck",), [Role.AUDITOR], "trail_check_list"
     queryset = TrailCheck.objects.filter(pk__in=TrailCheck.objects.values("pk")[:1], fault_count__gt=0)
 

@@ -43,7 +43,10 @@ class PossibleLeaks(OpenComplaints):
     """An answer to the complainant does not settle it."""
 
     code, title, order = "complaint_leaks", "報告の要否が未確認の苦情", 14
-    verb, button, form, assumed_days = "苦情の報告の要否を確認する", "要否を確認", "", 0
+    verb = "苦情の報告の要否を確認する"
+    button = "要否を確認"
+    form = ""
+    assumed_days = 0
     actions, list_url = ("dismiss_complaint_leak",), reverse_lazy("complaint_list")
     is_urgent = True  # the days for a leak's 速報 may be running
     arose = F("received_on")
@@ -55,7 +58,9 @@ class ReferralsToAnswer(TaskSource):
     code, title, order = "complaint_referrals", "回答待ちの苦情の照会", 116
     verb, button, form = "苦情の照会に回答する", "回答", "answer_complaint_referral"
     actions, counted_in = ("answer_complaint_referral",), "complaint_list"
-    detail, due, related = "{row.department.name}", "due_on", ["complaint", "department__parent"]
+    detail = "{row.department.name}"
+    due = "due_on"
+    related = ["complaint", "department__parent"]
     calendar = Calendar("complaint_referrals", "苦情の照会", 115)
     queryset = ComplaintReferral.objects.waiting()
     case_field = "complaint"

@@ -193,7 +193,8 @@ class Candidates(Secretariats, Proposals):
     """Accepted proposals that are on no agenda yet."""
 
     code, title, order = "candidates", "付議待ちの案件", 51
-    verb, button = "案件を次第に追加する", "次第に追加"
+    verb = "案件を次第に追加する"
+    button = "次第に追加"
     actions, counted_in = ("decide_proposal",), "meeting_list"
     queryset = candidates(BlockKind.CONSULTATION) | candidates(BlockKind.REPORT)
     arose = first_written(Proposal, "status")
@@ -376,7 +377,8 @@ class MinutesToWrite(Secretariats):
     """Meetings that are over and whose minutes are not out; those of a closed session are done once settled."""
 
     code, title, order = "minutes", "会議要録", 52
-    verb, button = "会議要録を作成する", "作成"
+    verb = "会議要録を作成する"
+    button = "作成"
     actions, counted_in = ("begin_minutes",), "meeting_list"
     due = "held_on"
     related, page = ["body", "minutes"], "meeting_minutes"
@@ -456,7 +458,9 @@ class MeetingsToCorrect(TaskSource):
     """Closed meetings whose outcomes or attendance were changed, until results, quorum and minutes fit again."""
 
     code, title, order = "meetings_to_correct", "訂正が必要な会議の記録", 49
-    verb, button, assumed_days = "会議の記録を訂正する", "記録を訂正", 7
+    verb = "会議の記録を訂正する"
+    button = "記録を訂正"
+    assumed_days = 7
     actions, counted_in = ("undo_outcome",), "meeting_list"
     is_computed = True
 
@@ -526,9 +530,13 @@ class FollowUps(TaskSource):
 @register
 class WatchedFollowUps(TaskSource):
     code, title, order = "watched_follow_ups", "所管課の回答待ちの要対応事項", 54
-    late_verb, late_button = "要対応事項の回答を督促する", "状況を確認"
+    late_verb = "要対応事項の回答を督促する"
+    late_button = "状況を確認"
     actions, roles, counted_in = ("edit_followup",), [Role.SECRETARIAT], None
-    name, detail, due, related = "{row.task}", "{row.department.name}", "due_on", ["department"]
+    name = "{row.task}"
+    detail = "{row.department.name}"
+    due = "due_on"
+    related = ["department"]
     queryset = FollowUp.objects.filter(status=FollowUpStatus.OPEN, department__isnull=False)
 
     def own_rows(self) -> QuerySet:

@@ -135,7 +135,8 @@ class RequestsToDecide(OnOfficeDays):
     code, title, order = "requests", "処理中の開示等請求", 20
     actions = ("notify_outcome",)
     counted_in, list_url = "request_list", reverse_lazy("request_list", query={"status": RequestStatus.OPEN})
-    due, is_legal = "due_on", True
+    due = "due_on"
+    is_legal = True
     head_action = "view_disclosurerequest"
     calendar = Calendar("requests", "開示等請求の決定", 20)
     related, assumed_days, memo = ["requester_kind"], WEEK, code
@@ -198,7 +199,8 @@ class LapsedCorrections(TaskSource):
     """The decision's deadline stands still during a 補正, so nothing else says that the requester's day has passed."""
 
     code, title, order = "lapsed_corrections", "補正の期限を過ぎた開示等請求", 21
-    verb, button = "補正されない請求に対応する", "補正を確認"
+    verb = "補正されない請求に対応する"
+    button = "補正を確認"
     actions, counted_in = ("settle_request_correction",), "request_list"
     name, detail = "{row.case}", "補正の完了の登録、期限の変更または決定を行ってください。"
     due, related = "due_on", ["case"]
@@ -220,7 +222,9 @@ class RequestsToFinish(TaskSource):
     """From the decision to the closing. A paper under way and an appeal have tasks of their own."""
 
     code, title, order = "requests_to_finish", "決定後の開示等請求", 22
-    actions, counted_in, memo = ("close_request",), "request_list", code
+    actions = ("close_request",)
+    counted_in = "request_list"
+    memo = code
     assumed_days = WEEK
     ordering = ["status", "fiscal_year", "serial"]  # withdrawals last
     has_further_steps = True
@@ -302,7 +306,8 @@ class RequestsToErase(TaskSource):
 class CopiesToCheck(TaskSource):
     code, title, order = "copies", "確認待ちの写し", 22
     priority = Priority.REVIEW
-    verb, button = "墨塗りした写しを確認する", "写しを確認"
+    verb = "墨塗りした写しを確認する"
+    button = "写しを確認"
     actions = ("approve_copy",)
     counted_in, case_field, is_computed = "request_list", "case", True
     assumed_days, related = 7, ["case__key", "outcome"]

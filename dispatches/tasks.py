@@ -86,7 +86,9 @@ class PapersToSend(Dispatches):
     def task_of(self, row: Dispatch, mark: str) -> Task:
         desk = row.paper_kind.desk_url(row)
         if row.approval == Approval.RETURNED:
-            state, button, url = ("returned", "差戻し"), "書類を確認", desk or row.get_absolute_url()
+            state = ("returned", "差戻し")
+            button = "書類を確認"
+            url = desk or row.get_absolute_url()
         elif row.status == Status.DRAFT and not row.approval:
             state = ("draft", "下書き")
             button = "作成"
@@ -106,7 +108,9 @@ class PapersToSend(Dispatches):
         key = self.key_of(row) if row.is_returned else paper_key(row.pk)
         if mark or row.stage == LAPSED:
             key = self.key_of(row)  # its case's source knows nothing of this
-            state, button, url = ("returned", "要確認" if mark else "決裁無効"), "書類を確認", row.get_absolute_url()
+            state = ("returned", "要確認" if mark else "決裁無効")
+            button = "書類を確認"
+            url = row.get_absolute_url()
             mark = mark or "宛先または内容が変わったため、決裁は無効です。"
         return Task(row.title, url, mark, state, button=button, verb=_VERBS[button], key=key)
 

@@ -42,9 +42,12 @@ class PartsToConfirm(TaskSource):
     """One task for each department, however many documents it has."""
 
     code, title, order = "disposal_parts", "廃棄予定の文書の確認", 161
-    verb, button, form = "廃棄予定の文書を確認する", "文書を確認", "confirm_disposal"
+    verb = "廃棄予定の文書を確認する"
+    button = "文書を確認"
+    form = "confirm_disposal"
     actions, roles, counted_in = ("confirm_disposal",), SECTION_STAFF, "disposal_list"
-    name, detail = "{row.disposal}", "{row.department.name}"
+    name = "{row.disposal}"
+    detail = "{row.department.name}"
     due, calendar, related = "disposal__due_on", _CALENDAR, ["disposal", "department__parent"]
     queryset = DisposalItem.objects.unconfirmed().first_of_each_part()
 
@@ -59,9 +62,11 @@ class PartsToConfirm(TaskSource):
 @register
 class ListsUnderWay(TaskSource):
     code, title, order = "disposals_under_way", "所管課が確認中の廃棄予定一覧", 162
-    late_verb, late_button = "廃棄予定の文書の確認を督促する", "状況を確認"
+    late_verb = "廃棄予定の文書の確認を督促する"
+    late_button = "状況を確認"
     actions, counted_in = ("move_disposal_due", "decide_disposal"), None
-    detail, due = "未確認の課があります。", "due_on"
+    detail = "未確認の課があります。"
+    due = "due_on"
     queryset = Disposal.objects.filter(_UNCONFIRMED).exclude(due_on=None)
 
     def task(self, row: Disposal) -> Task:

@@ -74,7 +74,8 @@ class FileDutiesOfTheOffice(FileDuties):
     """For a department, those of its files that wait for the office."""
 
     code, order, except_roles = "files_at_the_office", 91, [Role.OFFICE]
-    counted_in, list_url = None, ""
+    counted_in = None
+    list_url = ""
 
     def is_pressing(self, item: Owed) -> bool:
         return not super().is_pressing(item)
@@ -135,7 +136,10 @@ class FiledFiles(Files):
 class FilesToApprove(FiledFiles):
     code, title, order = "files_to_approve", "承認待ちの個人情報ファイル", 92
     priority = Priority.REVIEW
-    verb, button, form, assumed_days = "ファイルを承認する", "承認", "approve_personal_file", 7
+    verb = "ファイルを承認する"
+    button = "承認"
+    form = "approve_personal_file"
+    assumed_days = 7
     actions, can_return, end_verb = ("approve_personal_file",), True, "ファイルの廃止を承認する"
     list_url = reverse_lazy("personal_file_list", query={"state": FileStatus.AWAITING_HEAD})
 

@@ -59,7 +59,10 @@ def _duties(source: TaskSource, cases: list[Incident]) -> dict[Incident, Duties]
 
 
 class Incidents(TaskSource):
-    counted_in, related, button, assumed_days = "incident_list", ["department__parent"], "報告を確認", 0
+    counted_in = "incident_list"
+    related = ["department__parent"]
+    button = "報告を確認"
+    assumed_days = 0
     queryset = Incident.objects.unfinished()
 
     def task(self, row: Incident) -> Task:
@@ -73,7 +76,8 @@ class ReportsOwed(TaskSource):
     code = "incident_clocks"
     title = "判定・報告・通知が必要な事故"
     order = 10
-    is_legal, assumed_days = True, 0
+    is_legal = True
+    assumed_days = 0
     head_action = "view_incident"
     actions, roles = ("answer_duties", "reopen_incident", "draft_statement"), [Role.OFFICE]
     counted_in, list_url = "incident_list", reverse_lazy("incident_list", query={"todo": TO_REPORT})
@@ -165,7 +169,8 @@ def _owed_words(duties: Duties) -> list[str]:
 class IncidentsToAccept(Incidents):
     code, title, order = "incidents_to_accept", "受付待ちの事故", 11
     priority = Priority.REVIEW
-    verb, button = "事故の報告を受け付ける", "報告を確認"
+    verb = "事故の報告を受け付ける"
+    button = "報告を確認"
     actions = ("accept_incident",)
     list_url = reverse_lazy("incident_list", query={"status": IncidentStatus.REPORTED})
     has_further_steps = True
@@ -211,7 +216,9 @@ class OwnIncidents(Incidents):
 @register
 class IncidentsToClose(Incidents):
     code, title, order = "incidents_to_close", "終了していない事故", 16
-    verb, button, assumed_days = "事故の対応を進めて終了する", "終了へ進む", 30
+    verb = "事故の対応を進めて終了する"
+    button = "終了へ進む"
+    assumed_days = 30
     actions, list_url = ("close_incident",), reverse_lazy("incident_list", query={"status": IncidentStatus.OPEN})
     is_last_step = True
     has_further_steps = True
@@ -243,7 +250,8 @@ class MeasuresToDo(TaskSource):
     code, title, order = "measures", "未完了の再発防止策", 102
     verb, button, form = "再発防止策を実施して報告する", "報告", "report_measure"
     actions, counted_in = ("report_measure",), "incident_list"
-    detail, due = "事故{row.incident.receipt_number}", "due_on"
+    detail = "事故{row.incident.receipt_number}"
+    due = "due_on"
     calendar, related = Calendar("measures", "再発防止策", 91), ["department__parent", "incident__department__parent"]
     queryset = Measure.objects.promised()
     case_field = "incident"
@@ -259,7 +267,8 @@ class MeasuresToDo(TaskSource):
 class ReportsToComplete(TaskSource):
     code, title, order = "open_reports", "追完が必要な確報", 13
     priority = Priority.PROMPT
-    verb, button = "確報で不明とした項目を追完する", "追完"
+    verb = "確報で不明とした項目を追完する"
+    button = "追完"
     actions, counted_in = ("reopen_incident", "draft_statement"), "incident_list"
     calendar, calendar_name, ordering = ReportsOwed.calendar, "確報の追完：{name}", ["follow_up_on", "pk"]
 
@@ -438,7 +447,8 @@ class OutdatedTables(TaskSource):
     """Settled by correcting the table."""
 
     code, title, order = "yearly_tables", "現在の記録と異なる年度別一覧", 123
-    verb, button = "公表した一覧を訂正する", "一覧を訂正"
+    verb = "公表した一覧を訂正する"
+    button = "一覧を訂正"
     actions, counted_in = ("edit_yearly_table",), "incident_list"
     is_computed, memo = True, code
 
@@ -481,7 +491,8 @@ class SpreadsToAnswer(TaskSource):
     verb, button, form = "同様の事故の有無を回答する", "回答", "answer_spread"
     actions = ("answer_spread",)
     counted_in, list_url = "spread_answer_list", reverse_lazy("spread_answer_list")
-    name, detail = "{row.spread.title}", "{row.name}"
+    name = "{row.spread.title}"
+    detail = "{row.name}"
     due = "spread__due_on"
     calendar, related = _SPREADS, ["spread", "department__parent"]
     queryset = SpreadAnswer.objects.waiting()
@@ -496,7 +507,9 @@ class SpreadsUnderWay(TaskSource):
     late_verb, late_button = "横展開の回答を督促する", "督促"
     actions = ("close_spread",)
     counted_in, list_url = None, reverse_lazy("spread_list", query={"status": SpreadStatus.OPEN})
-    name, detail, calendar_name = "{row.title}", "未回答 {row.waiting}／{row.asked}件", "{name}の締切り"
+    name = "{row.title}"
+    detail = "未回答 {row.waiting}／{row.asked}件"
+    calendar_name = "{name}の締切り"
     due, calendar = "due_on", _SPREADS
     queryset = Spread.objects.filter(status=SpreadStatus.OPEN)
     case_field = "incident"

@@ -31,7 +31,9 @@ class ReportsToPublish(TaskSource):
     """A municipality that has a policy has chosen, and may publish elsewhere; only one without is asked."""
 
     code, title, order = "reports_to_publish", "未公表の運用状況", 123
-    verb, button, assumed_days = "運用状況を公表する", "公表", 7
+    verb = "運用状況を公表する"
+    button = "公表"
+    assumed_days = 7
     actions, roles, counted_in = ("publish_reports",), [Role.OFFICE], "annual_report"
     due, counts_down = "issued_on", False
 
@@ -51,7 +53,8 @@ class ReportsToCorrect(TaskSource):
     """Each public report of which the registers say something else. Each doubtful year costs a whole count."""
 
     code, title, order = "reports_to_correct", "現在の記録と異なる運用状況", 124
-    verb, button = "運用状況の正誤表を掲載する", "正誤表を掲載"
+    verb = "運用状況の正誤表を掲載する"
+    button = "正誤表を掲載"
     actions, counted_in = ("publish_errata",), "annual_report"
     is_computed, memo = True, code
     detail = "発行した後に、台帳の内容が変わりました。"

@@ -62,7 +62,10 @@ class Proposals(TaskSource):
 class ProvisionsToConfirm(TaskSource):
     code, title, order = "confirmations", "提供課としての確認", 60
     priority = Priority.REVIEW
-    verb, button, form, assumed_days = "情報の提供を確認する", "提供を確認", "confirm_provision", 7
+    verb = "情報の提供を確認する"
+    button = "提供を確認"
+    form = "confirm_provision"
+    assumed_days = 7
     actions, counted_in = ("confirm_provision",), "proposal_list"
     due, counts_down = "proposal__form_date", False
     name, page, case_field = "{row.proposal.title}", "view_proposal", "proposal"
@@ -117,7 +120,10 @@ class RequestedPapers(Proposals):
 class ProposalsToApprove(Proposals):
     code, title, order = "to_approve", "承認待ちの案件", 63
     priority = Priority.REVIEW
-    verb, button, form, assumed_days = "案件を承認する", "承認", "approve_proposal", 3
+    verb = "案件を承認する"
+    button = "承認"
+    form = "approve_proposal"
+    assumed_days = 3
     actions, list_url = ("approve_proposal",), proposals_in(Status.AWAITING_HEAD)
     queryset = Proposal.objects.filter(status=Status.AWAITING_HEAD)
     ordering, can_return = ["pk"], True
@@ -152,7 +158,9 @@ class SheetsToLink(Proposals):
 
     code, title, order = "sheets_to_link", "業務登録番号のない記録票", 68
     priority = Priority.HOUSEKEEPING
-    verb, button, assumed_days = "記録票を業務登録に関連付ける", "関連付け", 14
+    verb = "記録票を業務登録に関連付ける"
+    button = "関連付け"
+    assumed_days = 14
     actions, roles = ("link_activity",), [Role.OFFICE]
 
     def rows(self) -> QuerySet:
@@ -415,7 +423,9 @@ class EmptyRenewals(TaskSource):
 class RenewalsToApprove(TaskSource):
     code, title, order = "renewals_to_approve", "承認待ちの年度更新", 64
     priority = Priority.REVIEW
-    verb, button, assumed_days = "年度更新を承認する", "承認", 3
+    verb = "年度更新を承認する"
+    button = "承認"
+    assumed_days = 3
     actions, counted_in = ("approve_renewal",), "outsourcing_list"
     detail, related, can_return = "{row.department.full_name}", ["department__parent"], True
     queryset = models.RenewalBatch.objects.filter(status=BatchStatus.AWAITING_HEAD)
@@ -428,7 +438,8 @@ class Inspections(TaskSource):
     code = "inspections"
     title = "実地検査が必要な外部委託"
     order = 120
-    verb, button = "委託先を検査する", "検査を記録"
+    verb = "委託先を検査する"
+    button = "検査を記録"
     actions = ("add_supervision",)
     counted_in, list_url = "inspection_list", reverse_lazy("inspection_list")
     name, detail, calendar_name = "{row.title}", "{row.department}　{row.partner}", "実地検査：{name}（{row.partner}）"

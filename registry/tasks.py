@@ -26,7 +26,10 @@ class Activities(TaskSource):
 class ActivitiesToApprove(Activities):
     code, title, order = "activities_to_approve", "承認待ちの業務登録", 65
     priority = Priority.REVIEW
-    verb, button, form, assumed_days = "業務登録を承認する", "承認", "approve_activity", 7
+    verb = "業務登録を承認する"
+    button = "承認"
+    form = "approve_activity"
+    assumed_days = 7
     actions, end_verb = ("approve_activity",), "業務の廃止を承認する"
     list_url = reverse_lazy("activity_list", query={"state": ActivityStatus.AWAITING_HEAD})
 

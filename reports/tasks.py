@@ -41,7 +41,8 @@ class VisitFindings(TaskSource):
     verb, button, form = "改善の状況を入力する", "入力", "improve_visit_finding"
     actions = ("improve_visit_finding",)
     counted_in, list_url = "finding_list", reverse_lazy("visit_finding_list")
-    detail, due = "{row.place}", "due_on"
+    detail = "{row.place}"
+    due = "due_on"
     calendar = Calendar("visit_findings", title, 101)
     related = ["department__parent", "matter"]
     queryset = VisitFinding.objects.filter(is_removed=False, improved_on=None)
@@ -52,7 +53,8 @@ class OutdatedErrata(TaskSource):
     """Settled by withdrawing the line, or by publishing the present figure in its place."""
 
     code, title, order = "errata", "現在の記録と異なる正誤表", 124
-    verb, button = "正誤表を見直す", "見直し"
+    verb = "正誤表を見直す"
+    button = "見直し"
     actions, counted_in = ("withdraw_errata",), "annual_report"
     is_computed, memo = True, code
     name, detail = "{row.report}の正誤表", "「{row.place}」が、現在の記録と異なります。"
@@ -73,7 +75,9 @@ class ReportToIssue(TaskSource):
     """Last year's, once somebody has begun it, or the municipality has worked with the application in that year."""
 
     code, title, order = "report_to_issue", "未発行の運用状況", 122
-    verb, button, assumed_days = "運用状況を発行する", "発行", 90
+    verb = "運用状況を発行する"
+    button = "発行"
+    assumed_days = 90
     actions, counted_in = ("issue_annual_report",), "annual_report"
 
     def rows(self) -> QuerySet:

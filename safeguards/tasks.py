@@ -30,7 +30,8 @@ class SelfChecks(TaskSource):
     """To be answered, or to be approved."""
 
     code, title, order = "self_checks", "自己点検", 106
-    verb, button = "自己点検を承認する", "承認"
+    verb = "自己点検を承認する"
+    button = "承認"
     actions, counted_in = ("answer_self_check", "approve_self_check"), _BOARD
     due, calendar = "plan__self_check_due_on", _CALENDAR
     related, can_return = ["plan", "department__parent"], True
@@ -48,9 +49,12 @@ class Remedies(TaskSource):
     """A 否 that the department has to remedy, or whose remedy the office has to confirm."""
 
     code, title, order = "self_check_remedies", "自己点検の改善事項", 107
-    verb, button, assumed_days = "改善の報告を確認する", "報告を確認", 14
+    verb = "改善の報告を確認する"
+    button = "報告を確認"
+    assumed_days = 14
     actions, counted_in = ("report_remedy", "confirm_remedy"), _BOARD
-    detail, due = "{row.department.name}", "due_on"
+    detail = "{row.department.name}"
+    due = "due_on"
     list_url, calendar = reverse_lazy("remedy_list"), _CALENDAR
     related, can_return = ["sheet__department__parent"], True
     queryset = SelfCheckAnswer.objects.unmet().exclude(status=FindingStatus.DONE)
@@ -72,7 +76,9 @@ class Anomalies(TaskSource):
     """The head has it too, and may report it; only the office dismisses it. No line quotes what was found."""
 
     code, title, order = "log_anomalies", "ログの点検で見つかった異常", 13
-    verb, button, assumed_days = "ログの異常を確認する", "異常を確認", 0
+    verb = "ログの異常を確認する"
+    button = "異常を確認"
+    assumed_days = 0
     actions, roles, counted_in = ("edit_log_review",), [Role.OFFICE, Role.HEAD], _BOARD
     detail, related = "{row.system.department.full_name}", ["system__department__parent"]
     due, counts_down = "reviewed_on", False

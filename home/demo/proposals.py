@@ -5,7 +5,7 @@ from datetime import date
 from typing import Any
 
 from common.wareki import PartialDate
-from history.writing import SYSTEM
+from history.writing import SYSTEM, Actor
 from home.demo.registers import GROUND_REASON, PROTECTION, categories
 from home.demo.scenario import ACTION, Scenario, token
 from organization.charge_holders import holders
@@ -67,7 +67,7 @@ def _submit(scenario: Scenario, item: Mapping[str, Any]) -> Proposal:
     activity = scenario.activity(item["business"])
     day = scenario.ago(item["days"])
     with scenario.acting(Role.CLERK, day, activity.department) as clerk:
-        proposal = _draft(scenario, item)
+        proposal = _draft(scenario, item, clerk)
         (record,) = proposal.records()
         drafting.edit_record(record, values=categories(activity), lock=record.lock, actor=clerk)
         steps.request_approval(proposal, actor=clerk)
@@ -75,13 +75,13 @@ def _submit(scenario: Scenario, item: Mapping[str, Any]) -> Proposal:
         return steps.approve_proposal(proposal, actor=head, on=day)
 
 
-def _draft(scenario: Scenario, item: Mapping[str, Any]) -> Proposal:
+def _draft(scenario: Scenario, item: Mapping[str, Any], writer: Actor = SYSTEM) -> Proposal:
     activity, key = scenario.activity(item["business"]), token("proposal", item["title"])
     proposal = drafting.create_proposal(
         title=f"{MARK}{item['title']}",
         department=activity.department,
         token=key,
-        actor=SYSTEM,
+        actor=writer,
         source_note=ALL_FIELDS_NOTE,
     )
     (record,) = drafting.add_records(proposal, kind=KINDS[item["kind"]], activities=[activity], token=key, actor=SYSTEM)

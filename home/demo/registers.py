@@ -3,7 +3,7 @@
 from collections.abc import Iterator, Mapping, Sequence
 from datetime import date, timedelta
 from itertools import islice
-from typing import Any
+from typing import Any, cast
 
 from django.core.exceptions import ValidationError
 
@@ -192,7 +192,7 @@ def _abolish_unused_files(scenario: Scenario) -> None:
     ended = ActivityVersion.objects.filter(name__startswith=MARK, abolished_on__lte=scenario.today)
     for activity_id, day, reason in ended.values_list("activity", "abolished_on", "abolition_reason"):
         for version in _files_of(activity_id, scenario.today):
-            abolish_personal_file(version, on=day, reason=reason, actor=SYSTEM, notify=False)
+            abolish_personal_file(version, on=cast(date, day), reason=reason, actor=SYSTEM, notify=False)
 
 
 def _name_recipients(scenario: Scenario) -> None:

@@ -31,7 +31,8 @@ class Misfits(TaskSource):
     """Those of the user's departments, and those that the office settles."""
 
     code, title, order = "misfits", "台帳の点検", 125
-    verb, button = "記録を現状に合わせる", "記録を見直す"
+    verb = "記録を現状に合わせる"
+    button = "記録を見直す"
     actions, list_url = ("dismiss_misfit",), reverse_lazy("misfit_list")
     counted_in: str | None = "misfit_list"
     is_computed, memo = True, code
@@ -72,7 +73,8 @@ class WatchedMisfits(Misfits):
     """The office sees those of all departments."""
 
     code, title, roles = "watched_misfits", "所管課が対応する台帳の点検", [Role.OFFICE]
-    late_verb, late_button = "所管課に対応を督促する", "状況を確認"
+    late_verb = "所管課に対応を督促する"
+    late_button = "状況を確認"
     counted_in = None
 
     def is_pressing(self, item: Line) -> bool:

@@ -7,7 +7,10 @@ from web.tasks import Priority, TaskSource
 class PlanChangesToApprove(TaskSource):
     code, title, order = "plan_changes_to_approve", "承認待ちの予定の変更", 64
     priority = Priority.REVIEW
-    verb, button, form, actions = "予定の変更を承認する", "承認", "approve_plan_change", ("approve_plan_change",)
+    verb = "予定の変更を承認する"
+    button = "承認"
+    form = "approve_plan_change"
+    actions = ("approve_plan_change",)
     counted_in, due, related, detail = "activity_list", "due_on", ["department__parent"], "{row.department.full_name}"
     queryset = PlanChange.objects.all()
 

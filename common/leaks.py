@@ -105,7 +105,8 @@ HEADS = (
     ),
     Head(
         "mynumber-4", Law.MY_NUMBER, "特定個人情報の規則第2条第4号",
-        "特定個人情報の本人の数が100人を超える", _MY_NUMBER_FROM, more_than=100,
+        "漏えい等または違法な利用・提供（おそれを含む。）に係る特定個人情報の本人の数が100人を超える",
+        _MY_NUMBER_FROM, more_than=100,
     ),
 )  # fmt: skip
 BY_CODE = {head.code: head for head in HEADS}

@@ -205,7 +205,8 @@ FILE_TABLE = (
         correct_citation="令第21条第3項",
         remove_citation="令第21条第4項",
         withhold_citation="法第75条第3項",
-        ordinance_register_citation="法第75条第5項",
+        # 法第75条第5項 only allows an ordinance to add another register, and names no number of persons.
+        ordinance_register_citation="条例の定めによる",
         exclusions=_EXCLUSIONS,
     ),
 )

@@ -24,7 +24,7 @@ _TWIN = {"yes": "有", "no": "無"}
 
 
 def open_registers(setting: Setting) -> list[str]:
-    """The registers that everybody may read today; the one of small files only by the ward's choice (法第75条第5項)."""
+    """The registers that everybody may read today; the one of small files only by the ward's choice."""
     return [PublicRegister.ACT, PublicRegister.ORDINANCE] if setting.publishes_small else [PublicRegister.ACT]
 
 

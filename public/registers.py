@@ -132,7 +132,7 @@ REGISTERS = {
         _file_register(
             PublicRegister.ORDINANCE,
             localize_lazy("本人の数が1,000人に満たない個人情報ファイルについて、区の定めにより公表する帳簿です。"),
-            "個人情報の保護に関する法律第75条第5項",
+            "",
         ),
         Register(
             code=activities.KIND,

@@ -2,12 +2,29 @@
 
 from datetime import date, timedelta
 
+from common.wareki import format_date
 from disclosures.appeals.rules import is_won, overturns, parties_of, rulings_on
 from disclosures.appeals.stays import last_stay, third_party_appeals
 from disclosures.cases import related_rows
 from disclosures.models import Appeal, AppealEvent, AppealParty, LetterKind, LetterStatus, Outcome, PartyRole
 
 NOTICE_PERIOD = timedelta(weeks=2)
+# 令和5年法律第63号 changed the method for notices from this day on (附則第2条), and kept the two weeks.
+_PRESENT_METHOD_FROM = date(2026, 5, 21)
+_PRESENT_METHOD = (
+    "総務省令で定める方法で不特定多数の者が閲覧できるようにするとともに、"
+    "事務所の掲示場に掲示するか、事務所に設置した電子計算機の画面で閲覧できるようにします。"
+)
+_FORMER_METHOD = "掲示場に掲示し、かつ、官報その他の公報または新聞紙に少なくとも1回掲載します。"
+
+
+def notice_methods(ruled_on: date, today: date) -> str:
+    """Describe how a public notice is given that begins between the ruling and today."""
+    if today < _PRESENT_METHOD_FROM:
+        return _FORMER_METHOD
+    if ruled_on >= _PRESENT_METHOD_FROM:
+        return _PRESENT_METHOD
+    return f"{_PRESENT_METHOD}{format_date(_PRESENT_METHOD_FROM)}より前の公示では、{_FORMER_METHOD}"
 
 
 def public_notice_of(party: AppealParty) -> AppealEvent | None:

@@ -14,7 +14,7 @@ from django.views.decorators.http import require_GET
 from common.views import download
 from disclosures.appeals import forms, verdicts
 from disclosures.appeals.decisions import Part, changes, new_kind_of, parts_after, result_words
-from disclosures.appeals.effect import effective_on
+from disclosures.appeals.effect import effective_on, notice_methods
 from disclosures.appeals.events import EVENT_WORDS
 from disclosures.appeals.notices import owed, wait_of
 from disclosures.appeals.proceedings import lateness, omissions, pending, why_moot
@@ -225,11 +225,14 @@ class BeginPublicNoticeView(RowFormView):
     service = public_notices.begin_public_notice
     heading = "裁決書の公示送達"
     explanation = (
-        "所在が知れないなど、謄本を送付できないときは、謄本を保管し、いつでも交付する旨を公示します。"
-        "公示の方法は、行政不服審査法第51条第3項で確認してください。"
+        "所在が知れないなど、謄本を送付できないときは、謄本を保管し、いつでも交付する旨を公示します"
+        "（行政不服審査法第51条第3項）。"
     )
     submit_label = "公示を始めた"
     rows = "appeal_parties"
+
+    def get_explanation(self) -> str:
+        return self.explanation + notice_methods(self.object.appeal.ruled_on or self.today, self.today)
 
 
 class CompletePublicNoticeView(RowFormView):

@@ -17,6 +17,8 @@ _FEARED = {
     "rule43-3": _WRONGFUL,
     "mynumber-2": _WRONGFUL,
 }
+# These also cover a use, a provision or an exposure. Every other head needs a 漏えい, 滅失 or 毀損.
+_WITHOUT_A_LEAK = ("mynumber-2", "mynumber-3", "mynumber-4")
 
 
 class Suggestion(NamedTuple):
@@ -85,6 +87,8 @@ def suggest(head: Head, incident: Incident, quantities: Sequence[Quantity]) -> S
         return Suggestion(DutyReply.NO, "特定個人情報を含みません。")
     if incident.is_encrypted:
         return Suggestion(DutyReply.NO, f"高度な暗号化等をしています（{ENCRYPTED_ARTICLES[head.law]}）。")
+    if incident.is_harmless and head.code not in _WITHOUT_A_LEAK:
+        return Suggestion(DutyReply.NO, "漏えい、滅失および毀損はありません。")
     if head.more_than is not None:
         return _by_number(head.more_than, persons_of(quantities))
     if "rule43-1" in (head.code, head.counterpart):

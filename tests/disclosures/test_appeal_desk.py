@@ -351,6 +351,7 @@ def test_a_ruling_that_came_back_is_served_by_public_notice_and_the_report_is_pu
     ruling = issued(drafted(again(w.case), LetterKind.RULING, ON))
     afterwards.record_return(dispatch_of(ruling), returned_on=ON + DAY, **BY)
     form = follow(desk(w), "送付できないとき（公示送達）")
+    assert "掲示場" in form.text
     with rolled_back("on the last day"):
         page = press(form, happened_on=TODAY - 14 * DAY, note="転居先が不明")
         assert (present(page), home_row(w)[0]) == ("公示送達の期間の経過を待っています", True)

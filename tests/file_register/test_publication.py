@@ -81,6 +81,7 @@ def test_a_small_file_follows_the_wards_choice(choice, expected, words):
     decision = outcome(999, publishes_small=choice)
     assert decision.outcome == expected
     assert words in decision.reasons[1].words
+    assert "第75条" not in decision.reasons[1].citation
 
 
 def test_before_the_law_reached_the_ward_there_was_no_such_register():

@@ -1,7 +1,5 @@
 """事実から見た号: what the figures and kinds of data suggest, and never answer."""
 
-from types import SimpleNamespace
-
 import pytest
 from hypothesis import given
 from hypothesis import strategies as st
@@ -9,15 +7,13 @@ from hypothesis import strategies as st
 from common.leaks import BY_CODE, HEADS
 from incidents.duties.asking import QUESTIONS
 from incidents.duties.facts import persons_of, suggest
-from incidents.models import Certainty, Counted, DutyReply, Quantity
+from incidents.models import Certainty, Counted, DutyReply, Incident, Quantity
 
 YES, NO, UNKNOWN = DutyReply.YES, DutyReply.NO, DutyReply.UNKNOWN
 
 
 def case(*, care=None, number=None, encrypted=None):
-    return SimpleNamespace(
-        has_special_care=care, has_my_number=number, is_encrypted=encrypted, risks_property=None, is_wrongful=None
-    )
+    return Incident(has_special_care=care, has_my_number=number, is_encrypted=encrypted)
 
 
 def persons(value, **given):

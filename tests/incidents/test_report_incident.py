@@ -5,9 +5,11 @@ import uuid
 import pytest
 from django.urls import reverse
 
+from common.leaks import BY_CODE
 from history.writing import SYSTEM
 from incidents import models
 from incidents.cases.services.reporting import cancel_incident
+from incidents.duties.asking import likely
 from incidents.models import CauseCode, Incident, IncidentKind
 from incidents.publication import yearly
 from notices.models import Notice
@@ -123,3 +125,13 @@ def test_a_contractor_that_the_register_of_partners_lacks_is_named_from_the_cont
     incident = case(actor="subcontractor", actor_note="見本印刷", outsourcing=contract.outsourcing)
     told = texts(drafted(incident, models.StatementKind.PROMPT, "act"))["contractor"]
     assert told == "あり：再委託先（見本印刷）\n再委託元（委託先）：台帳にない株式会社"
+
+
+@pytest.mark.parametrize(("persons", "heads"), [("100", []), ("101", ["mynumber-4"])])
+def test_unlawful_use_of_my_numbers_without_a_leak_falls_under_their_own_law_alone(persons, heads):
+    department = DepartmentFactory()
+    facts = {"leakage": "no", "loss": "no", "damage": "no", "has_my_number": "yes", "has_special_care": "yes"}
+    office = signed_in(Role.OFFICE)
+    _, incident = report(office, department, persons=persons, accept="on", **facts)
+    assert likely(incident) == [BY_CODE[code] for code in heads]
+    assert "漏えい等がなくても" in office.get(reverse("answer_duties", args=[incident.pk])).text

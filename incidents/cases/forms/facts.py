@@ -132,7 +132,11 @@ class IncidentForm(CountForm):
         help_text="日時、場所、対象、漏えい先を入力します。氏名は入力しないでください。",
     )
     channel = choice("発生経路", Channel)
-    leakage = choice("漏えい", Harm, help_text="外部に流出した、または閲覧された")
+    leakage = choice(
+        "漏えい",
+        Harm,
+        help_text="外部に流出した、または閲覧された。特定個人情報の違法な利用・提供は、「なし」でも報告します。",
+    )
     loss = choice("滅失", Harm, help_text="誤廃棄、紛失などで、内容が失われた")
     damage = choice("毀損", Harm, help_text="改ざん、暗号化などで、利用できなくなった")
     recipient = choice("漏えい先", Recipient)

@@ -2,7 +2,7 @@
 
 from django.urls import path
 
-from home import blank_forms, first_steps, manual, searching, starting, views
+from home import blank_forms, first_steps, manual, permission_table, searching, starting, views
 from home.due import views as due
 from web.menu import in_menu
 
@@ -17,6 +17,7 @@ urlpatterns = [
     path("next-meeting/", views.FormerPanel.as_view(pattern_name="meeting_list"), name="next_meeting"),
     path("manual/", manual.manual, name="manual"),
     path("manual/<slug:slug>/", manual.manual_task, name="manual_task"),
+    path("permissions/", permission_table.permission_table, name="permission_table"),
     path("search/", searching.search, name="search"),
     path("blank-forms/<slug:code>/", blank_forms.print_blank_form, name="print_blank_form"),
     *in_menu(

@@ -1,6 +1,7 @@
-"""権限表の文書: the permission table as a page that people read (docs/permissions.md)."""
+"""権限表の文書: the permission table as people read it, in Markdown or as the rows of a page."""
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
+from typing import NamedTuple
 
 from django.apps import apps
 
@@ -11,7 +12,7 @@ from organization.roles import Post, Role
 HEAD = """# 権限表 / Who may do what
 
 Written by `bin/manage permission_matrix` from `organization/permissions/`, the one table that pages, lists, buttons,
-downloads and commands ask ([decisions/0003](decisions/0003-permission-table.md)).
+downloads and commands ask.
 The code is also the page's URL name and the word of the trail. Roles are held for a department and a period (担当).
 公開長 is not assigned: the 課長 of a department in which somebody has the role 公開 has it in addition,
 and so has a stand-in.
@@ -40,6 +41,28 @@ SHORT = {
     Role.ADMIN: "管理",
     Role.SYSTEM: "自動",
 }
+
+
+class Row(NamedTuple):
+    """A rule as staff read it, without the codes of actions and states."""
+
+    label: str
+    marks: list[str]
+    notes: list[str]
+
+
+def row_of(rule: Rule, roles: Sequence[Role | Post]) -> Row:
+    row = Row(rule.label, [], [])
+    for role in roles:
+        grant = rule.grants.get(role)
+        row.marks.append(_mark(rule, role) + ("※" if grant and grant.states is not ANY else ""))
+        if grant and grant.scope not in MARKS:
+            row.notes.append(f"{role.label}：{grant.scope.value}")
+        if grant and grant.besides:
+            row.notes.append(f"{role.label}：{grant.besides.scope.value}も対象※")
+    if rule.needs_reason:
+        row.notes.append("理由の入力が必要")
+    return row
 
 
 def written() -> str:

@@ -19,6 +19,7 @@ PAGES = {
     "next_meeting": page("ホームの次回の審議会", Role.OFFICE, Role.SECRETARIAT),
     "manual": page("手引き"),
     "manual_task": page("手引きの項目"),
+    "permission_table": page("権限表"),
     "search": page("検索", only=READS),
     "print_blank_form": page("白紙の様式の印刷"),
     "password_change": page("パスワードの変更", only=EDITS),

@@ -330,6 +330,7 @@ def frame():
         Page("manual", "shuno-tanto"),
         Page("manual_task", "shuno-tanto", ["proposal-list"]),
         Page("manual_task", "shuno-tanto", ["clerk-day"]),
+        Page("permission_table", "shuno-tanto"),
         *[Page("due_calendar", name) for name in ("kokai-tanto", "shuno-tanto", "kansa")],
         Page("due_calendar", "kokai-tanto", query="?month=2022-03&day=2022-03-31"),
         Page("flow_map", "shuno-tanto", query="?as_of=R4.3.31"),

@@ -1,8 +1,8 @@
 """The facts that something prepared was made from, compared with the present ones.
 
 A draft, a renewed sheet or an agenda declares its facts, the addressee first, and stores their snapshot whenever it is
-drafted or takes the new facts. It compares when it is shown, approved or issued, so a service that changes a fact
-needs to know nothing of it:
+drafted or takes the new facts. It compares when it is shown, approved or issued. A change of a fact that it
+does not declare goes unnoticed:
 
     facts = [Fact("partner", "委託先", partner.name), Fact("ends", "契約の終期", format_date(last_day))]
     row.made_from = snapshot(facts)           # a JSONField

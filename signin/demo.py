@@ -25,7 +25,7 @@ class Tour(NamedTuple):
 
 _SUGGESTIONS = (
     Suggestion("kokai-tanto", "情報公開課 担当", "課から届いた外部委託の案件を審査する"),
-    Suggestion("shuno-tanto", "収納課 担当", "「事業者に委託する」を選び、質問に答える"),
+    Suggestion("shuno-tanto", "収納課 担当", "「事業者に委託する」を選択し、質問に答える"),
     Suggestion("shingikai", "審議会事務局", "次回の会議の次第に、案件を追加する"),
     Suggestion("kansa", "監査事務局 担当", "「健康診査」で変更履歴を検索する"),
 )

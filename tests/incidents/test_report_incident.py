@@ -132,6 +132,6 @@ def test_unlawful_use_of_my_numbers_without_a_leak_falls_under_their_own_law_alo
     department = DepartmentFactory()
     facts = {"leakage": "no", "loss": "no", "damage": "no", "has_my_number": "yes", "has_special_care": "yes"}
     office = signed_in(Role.OFFICE)
-    _, incident = report(office, department, persons=persons, accept="on", **facts)
+    _, incident = report(office, department, persons=persons, persons_certainty="exact", accept="on", **facts)
     assert likely(incident) == [BY_CODE[code] for code in heads]
     assert "漏えい等がなくても" in office.get(reverse("answer_duties", args=[incident.pk])).text

@@ -39,6 +39,7 @@ WITHOUT_PAGE = {
 NEEDS_SOMETHING = {
     "save_list",  # answers a POST alone: test_saved_lists.py
     "answer_first_questions",  # as well: tests/home/test_first_steps.py
+    "dismiss_welcome",  # as well
     "export_site",  # as well: tests/public/test_site_export.py
     "publish_reports",  # as well: tests/reports/test_first_report.py
     "account_reauthenticate",

@@ -55,8 +55,9 @@ from organization.charge_holders import SECTION_STAFF
 from organization.models import Assignment, Role
 from organization.models.users import in_service
 from records.models import Proposal
+from records.sheets.kinds import KINDS
 from records.sheets.regimes import CRITERIA_CLOSED
-from records.states import Status
+from records.states import Route, Status
 from records.tasks import Proposals, proposals_in
 from web.tasks import Calendar, Due, Priority, Task, TaskSource, register
 from web.tasks.arrivals import first_of, first_written, last_of, last_written, local_day
@@ -488,7 +489,7 @@ class MeetingsToCorrect(TaskSource):
 
 @register
 class ProposalsToAccept(Proposals):
-    """A proposal has no term of its own: it is due with the first papers of a meeting after its arrival."""
+    """A proposal is due with the first papers of a meeting after its arrival. A 届出 goes to no meeting."""
 
     code, title, order = "to_accept", "審査待ちの案件", 64
     priority = Priority.REVIEW
@@ -500,7 +501,11 @@ class ProposalsToAccept(Proposals):
         rows = rows.annotate(arrived_on=Least(TruncDate(last_written(Proposal)), Value(self.day)))
         meetings = Meeting.objects.filter(status__in=readiness.UNDER_WAY, papers_due_on__gte=OuterRef("arrived_on"))
         first = meetings.order_by("papers_due_on").values("papers_due_on")[:1]
-        return super().read(rows.annotate(papers_due_on=Subquery(first)))
+        goes_to_meeting = Q()
+        for kind in KINDS.values():
+            sheets = kind.model.objects.filter(proposal=OuterRef("pk"), status=Status.SUBMITTED)
+            goes_to_meeting |= Q(Exists(sheets.exclude(route=Route.NOTIFICATION)))
+        return super().read(rows.annotate(papers_due_on=Case(When(goes_to_meeting, then=Subquery(first)))))
 
     def task(self, row: Any) -> Task:
         if (due := row.papers_due_on) is None:

@@ -13,11 +13,12 @@ from councils.minutes.services.utterances import add_utterance
 from councils.models import MeetingStatus
 from history.writing import SYSTEM
 from organization.models import Role
+from records.proposals.services.steps import approve_proposal
 from tests.councils.factories import TermFactory, meeting_of
 from tests.councils.sittings import sitting
 from tests.home.dashboards import days_left, groups
 from tests.organization.factories import person
-from tests.records.factories import accepted, submitted
+from tests.records.factories import accepted, awaiting_head, submitted
 
 pytestmark = pytest.mark.django_db
 
@@ -92,3 +93,6 @@ def test_a_submitted_file_has_the_days_left_until_the_papers_of_the_next_meeting
     for held_in, due_in, expected in ((3, -1, None), (12, 5, 5)):
         meeting_of(term, today + timedelta(days=held_in), papers_due_on=today + timedelta(days=due_in))
         assert days_left(groups(office, only="to_accept")[0].rows[0]) == expected
+    notification = approve_proposal(awaiting_head(), actor=SYSTEM)
+    rows = {row.url: row for row in groups(office, only="to_accept")[0].rows}
+    assert "会議資料" not in rows[notification.get_absolute_url()].detail

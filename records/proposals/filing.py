@@ -61,7 +61,7 @@ class Filing:
 def filing(proposal: Proposal, records: Iterable[RecordVersion], *, day: date) -> Filing:
     """The 起案 of a file with these sheets, as the file stands; `day`: whose rules a draft follows."""
     records = list(records)
-    reason = proposal.filing_reason.strip().splitlines() or [EMPTY]
+    reason = proposal.filing_reason.strip().splitlines() or _purposes(records) or [EMPTY]
     if proposal.late_reason.strip():
         reason.append(f"事後届出の理由：{' '.join(proposal.late_reason.split())}")
     parts = [
@@ -89,6 +89,13 @@ def _head(proposal: Proposal) -> list[str]:
     ]
 
 
+def _purposes(records: Iterable[RecordVersion]) -> list[str]:
+    """Return each new sheet's purpose once. A purpose does not say why a record changes or ends."""
+    new_sheets = [record for record in records if not (record.is_change or record.is_end)]
+    purposes = dict.fromkeys(record.purpose.strip() for record in new_sheets)
+    return [line for purpose in purposes for line in purpose.splitlines()]
+
+
 def _grounds(records: Iterable[RecordVersion]) -> Iterator[str]:
     """Each ground once: what is ticked, the law and the reason beside it, the documents."""
     seen: dict[str, None] = {}
@@ -112,8 +119,12 @@ def _sheets(records: Iterable[RecordVersion]) -> Iterator[str]:
 
 def _routes(records: Iterable[RecordVersion], proposal: Proposal, day: date) -> Iterator[str]:
     """The route of each sheet with the rule's reason; before the submission it is what the rules suggest."""
+    numbers: dict[str, str] = {}
     for number, record in enumerate(records, start=1):
         offered = offered_routes(record, proposal.form_date or day)
         route = Route(record.route) if proposal.form_date else next(iter(offered))
         expected = "" if proposal.form_date else "（見込み）"
-        yield f"({number}) {route.label}{expected}　{offered.get(route, '')}".rstrip()
+        words = f"{route.label}{expected}　{offered.get(route, '')}".rstrip()
+        numbers[words] = numbers.get(words, "") + f"({number})"
+    for words, sheets in numbers.items():
+        yield f"{sheets} {words}"

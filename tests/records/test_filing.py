@@ -131,6 +131,17 @@ def test_of_a_decided_file_the_text_has_the_route_it_took():
     assert "(1) 諮問　旧条例第17条により" in filing(proposal, proposal.records(), day=DAY).text
 
 
+def test_without_a_reason_the_text_gives_the_purpose_of_new_sheets_once():
+    proposal = draft(LINKAGE, purpose="予約を受け付ける。")
+    add_sheet(proposal, LINKAGE, purpose="予約を受け付ける。")
+    records = proposal.records()
+    parts = dict(filing(proposal, records, day=DAY).parts)
+    assert parts["１　理由"] == ["予約を受け付ける。"]
+    assert [line[:7] for line in parts["４　手続区分"]] == ["(1)(2) "]
+    records[1].replaces = records[0]
+    assert dict(filing(proposal, records[1:], day=DAY).parts)["１　理由"] == ["（未記入）"]
+
+
 def test_page_text_file_and_word_say_the_same_to_whoever_sees_the_file(client, files):
     proposal = files["submitted"]
     lines = [line.strip() for line in filing(proposal, proposal.records(), day=DAY).text.splitlines() if line.strip()]

@@ -69,7 +69,11 @@ class EditProposalForm(RowForm):
 
     title = forms.CharField(label="件名", max_length=200)
     filing_reason = text_box(
-        "起案の理由", rows=5, required=False, validators=[long_text], help_text="起案文の「理由」になります。"
+        "起案の理由",
+        rows=5,
+        required=False,
+        validators=[long_text],
+        help_text="起案文の「理由」になります。空欄の場合は、新規の記録票の目的を記載します。",
     )
     lock = forms.IntegerField(label="保存回数", widget=forms.HiddenInput)
 

@@ -93,6 +93,7 @@ def test_no_page_shows_an_unconfirmed_answer_as_passed(client):
     assert [one.findtext("a").strip() for one in stations if not one.get("class")] == ["委託先での取扱い"]
     pages = [client.get(url), client.get(reverse("proposal_checks", args=[proposal.pk]))]
     assert all(f'href="{question_url(record, question="outage")}">停止時の対応' in one.text for one in pages)
+    assert [one.text.count("</strong>　未確認：") for one in pages] == [1, 1]
     steps.approve_proposal(steps.request_approval(proposal, actor=SYSTEM), actor=SYSTEM)
     client.force_login(person(Role.OFFICE))
     for page in [*pages, client.get(reverse("accept_proposal", args=[proposal.pk]))]:

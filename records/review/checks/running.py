@@ -83,6 +83,14 @@ class Checks:
         return [one for one in self.results if one.unconfirmed]
 
     @cached_property
+    def unconfirmed_once(self) -> list[Checked]:
+        """The same for a page: 未確定の事項 does not repeat an answer that stands under its own rule."""
+        own_rules = {one.rule.code for one in self.unconfirmed} - {_UNDECIDED}
+        others = tuple(answer for answer in self.reading.unconfirmed if answer.check not in own_rules)
+        rows = [one if one.rule.code in own_rules else replace(one, unconfirmed=others) for one in self.unconfirmed]
+        return [one for one in rows if one.unconfirmed]
+
+    @cached_property
     def left_out(self) -> list[Checked]:
         """What names a missing sheet, also where the department has answered that none is needed."""
         return [one for one in self.found if one.finding and one.finding.missing_kinds]

@@ -38,7 +38,8 @@ class ActivityPage(EntryPage):
         files = filings.parts_of(self.pending)[1:] if self.pending else []
         self.companions = [one for one in files if rules.may_on(user, f"view_{one._meta.model_name}", one)]
         self.deceased_article = regime.on(day).living_only if shown.has_deceased else ""
-        self.links = links.counts([activity.pk], day)[activity.pk]
+        is_coming = shown.valid_from is not None and today <= day < shown.valid_from
+        self.links = links.counts([activity.pk], shown.valid_from if is_coming else day)[activity.pk]
         self.takes_records = modules.is_on("proposal_list")
         self.scans = SCANS.panel(versions)
         self.buttons = self._buttons(user)

@@ -121,9 +121,11 @@ def complete(versions: Sequence[ActivityVersion], today: date) -> None:
 
 
 def sheet_day(version: ActivityVersion, today: date) -> date:
-    """The day that the sheet speaks of: today, or the last day of a version that has ended."""
+    """The day that the sheet speaks of: today, the first day of a coming version, or the last of an ended one."""
     last = version.last_day
-    return last if last is not None and last < today else today
+    if last is not None and last < today:
+        return last
+    return max(today, version.valid_from or version.starts_on or today)
 
 
 BATCH = Batch(

@@ -105,6 +105,9 @@ class FiledRelation(Relation):
         """A coming 組織改正 mends nothing, and its 課 cannot act yet."""
         return super().lasting(day).exclude(moved=True, valid_from__gt=day)
 
+    def period(self, pending: Version, day: date) -> tuple[date | None, date | None]:
+        return max(day, REGISTERS[self.model].wanted_day(pending) or day), None
+
     def read(self, rows: QuerySet) -> QuerySet:
         under_way = self.model.objects.filter(Q((self.identity, OuterRef(self.identity))), status__in=UNDECIDED)
         entered_at = self.model.history.filter(id=OuterRef("pk")).order_by("history_id").values("history_date")[:1]

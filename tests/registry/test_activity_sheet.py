@@ -1,10 +1,11 @@
 """業務登録票: the official sheet, its text, its page, and who may print it."""
 
-from datetime import date
+from datetime import date, timedelta
 
 import pytest
 from django.core.management import call_command
 from django.urls import reverse
+from django.utils import timezone
 from lxml import html
 
 from history.writing import SYSTEM
@@ -15,7 +16,7 @@ from registry.collecting import FormEntry, edit_collecting_forms
 from registry.kinds import ItemKind
 from registry.links import BOXES
 from registry.models import ActivityStatus
-from registry.services import abolish_activity, register_activity, submit_activity
+from registry.services import abolish_activity, register_activity, revise_activity, submit_activity
 from tests.file_register.factories import registered_file
 from tests.printing.papers import fold, pages_of, text_of
 from tests.records.factories import decided, reported
@@ -97,6 +98,16 @@ def test_says_which_links_the_business_has_on_its_day(ward):
     abolish_activity(version, on=date(2022, 4, 1), reason="事業の終了のため", actor=SYSTEM)
     # A version that has ended speaks of its last day.
     assert text(version).endswith("外部委託□有☑無目的外利用☑有□無外部提供□有☑無電算結合□有☑無個人情報ファイル□有☑無")
+
+
+def test_a_coming_business_has_the_file_that_begins_with_it(ward):
+    first = timezone.localdate() + timedelta(days=60)
+    version = registered_activity(ward.department, first)
+    registered_file(ward.department, first, activities=[version.activity])
+    change = revise_activity(version, reason="項目の追加", starts_on=first, actor=ward.people["担当"])
+    page = ward.client("担当").get(reverse("view_activity", args=[version.activity_id])).context["page"]
+    ticked = ["個人情報ファイル☑有□無" in text(one) for one in (version, change)]
+    assert (ticked, page.links[-1].number) == ([True, True], 1)
 
 
 def test_prints_without_the_links_where_the_layout_has_no_rows_for_them(ward):

@@ -11,7 +11,7 @@ from lxml import html
 
 from bench.timing import statements
 from common.wareki import format_date
-from file_register.services import register_personal_file, submit_personal_file
+from file_register.services import register_personal_file, revise_personal_file, submit_personal_file
 from history.writing import SYSTEM
 from organization.models import Role
 from records.proposals.services import steps
@@ -221,6 +221,13 @@ def test_the_office_is_warned_of_a_recipient_whose_end_it_accepts_and_the_file_t
     assert (misfits(ward.clerk), tasks(ward.clerk, ahead(40))[url_of(ward.file)].day) == ([], ahead(60))
     files.changed_file(ward.file, ahead(61), recipients="東京都")
     assert misfits(ward.clerk, ahead(40)) == misfits(ward.clerk, ahead(100)) == []
+
+
+def test_a_file_is_judged_on_the_day_that_it_asks_for(ward):
+    early, timely = (file_of(ward, ward.coming, held_from=format_date(ahead(days))) for days in (59, 60))
+    assert (len(warned(early)), warned(timely)) == (1, [])
+    change = revise_personal_file(accept(timely, ahead(60)), starts_on=ahead(60), reason="項目の追加", actor=ward.clerk)
+    assert warned(change) == []
 
 
 def test_a_recipient_stays_while_another_provision_serves_it(ward):

@@ -98,6 +98,11 @@ class PublishEntryForm(StepForm):
 
     optional_notes = {"confirmed": "異なる場合のみ", "reason": "異なる場合のみ"}
 
+    def __init__(self, *args: Any, follows_rule: bool = False, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        if follows_rule and not self.is_bound:  # a refusal of another register or day brings them back
+            del self.fields["confirmed"], self.fields["reason"]
+
 
 class CorrectEntryForm(StepForm):
     """個人情報ファイル簿の修正."""

@@ -4,7 +4,6 @@ from typing import Any
 
 from django.shortcuts import get_object_or_404
 from django.urls import reverse
-from django.utils import timezone
 from django.utils.functional import cached_property
 
 from common.municipality import localize_lazy
@@ -144,7 +143,17 @@ class PublishFileEntryView(FileStepView):
     success_message = "公表を記録しました。"
 
     def get_initial(self) -> dict[str, Any]:
-        return {"register": _register_by_rule(self.file)}
+        is_small = self.outcome is Outcome.ORDINANCE
+        return {"register": PublicRegister.ORDINANCE if is_small else PublicRegister.ACT, "on": self.today}
+
+    @cached_property
+    def outcome(self) -> Outcome | None:
+        """掲載の要否 today."""
+        decision = duties.decision_on(self.file, self.today)
+        return decision.outcome if decision else None
+
+    def form_options(self) -> dict[str, Any]:
+        return {"follows_rule": self.outcome in (Outcome.REQUIRED, Outcome.ORDINANCE, Outcome.UNDECIDED)}
 
     def page_context(self, form: Any) -> dict[str, Any]:
         """With what the rule says on the day that was typed, else today."""
@@ -191,10 +200,3 @@ class CorrectEntryDaysView(FileStepView):
             f"{self.object.get_register_display()}の記載について、誤って入力した日付を訂正します。"
             "訂正した日に効力のある登録の内容が、その日からの公表した内容になります。訂正前の日付は履歴に残ります。"
         )
-
-
-def _register_by_rule(file: PersonalFile) -> str:
-    """The register that the rule names today; 個人情報ファイル簿 where it names none."""
-    decision = duties.decision_on(file, timezone.localdate())
-    is_small = decision is not None and decision.outcome is Outcome.ORDINANCE
-    return PublicRegister.ORDINANCE if is_small else PublicRegister.ACT

@@ -193,6 +193,7 @@ def test_page_offers_the_register_that_the_rule_names(ward):
             file = counted(ward.versions["registered"], persons).file
             form = client.get(reverse("publish_file_entry", args=[file.pk])).context["form"]
             assert form["register"].value() == register
+            assert ("confirmed" in form.fields, form.initial.get("on")) == (False, timezone.localdate())
 
 
 @pytest.mark.both_engines
@@ -310,6 +311,7 @@ def test_page_shows_what_the_rule_says_and_asks_for_a_confirmation_with_its_reas
     page = client.get(url).content.decode()
     assert "掲載は不要" in page
     assert "本人の数が1,000人に満たない" in page
+    assert 'name="confirmed"' in page
     sent = {"register": "act", "on": "R8.4.1"}
     answer = client.post(url, sent)
     assert answer.status_code == 422

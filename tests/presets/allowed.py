@@ -30,6 +30,7 @@ EVENT_BUTTONS = {
     ("post_release", "公表ページに掲載"): "ReleasePosting.posted_on",
     ("publish_assessment", "公表した日を登録"): "Assessment.published_on",
     ("publish_batch", "#件を公表"): "Incident.published_on",
+    ("publish_file_entry", "公表を記録"): "PublicEntry.published_on",
     ("publish_migrated_files", "一括公表"): "PublicEntry.published_on",
     ("publish_opinion", "公開"): "OpinionPublication.published_on",
     ("publish_minutes", "公開"): "Minutes.published_on",

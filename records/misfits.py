@@ -187,6 +187,8 @@ class MissingCertificates(RecordRule):
     """An outsourcing that is over, or went to another contractor, without the 返還・廃棄の証明書 of its own."""
 
     code, label, audited_in, is_supervision = "certificate", "証明書が未登録", "outsourcings", True
+    verb = "返還・廃棄の証明書を登録する"
+    button = "証明書を登録"
     columns = ["valid_to", "return_certificate_on"]
 
     def may_apply(self, row: OutsourcingVersion, day: date) -> bool:
@@ -294,6 +296,7 @@ class PendingRenewals(RecordRule):
             misfit = Misfit(self, row, words, [last, is_over], last + timedelta(days=1))
             if misfit.row.is_being_changed:
                 misfit.words += "変更または終了の案件が手続中です。"
+                misfit.waits_for = "" if is_over else CHANGE  # the proposal has tasks of its own
                 misfit.is_submitted = misfit.row.has_submitted_change
                 if not misfit.is_submitted:
                     misfit.words += "未提出の場合は、提出してください。"

@@ -115,6 +115,8 @@ class Rule:
     noun: str  # what its rows are called
     model: Any  # has `owned_by`, and a rule `view_<model>` in the permission table
     audited_in: str  # the `audits.models.Register` whose item shows it
+    verb = ""  # of its task, where one deed settles it
+    button = ""
     is_supervision = False  # only an audit item worded under the Act asks for it
     is_deadline = False  # it had to be settled before `since`, so its task is overdue from then
     is_foreseen = False  # it can be known before `since`, so the day before is its day, also once that has passed

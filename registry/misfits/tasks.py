@@ -52,7 +52,7 @@ class Misfits(TaskSource):
                 together[mine, its[0].url] += together.pop((mine, key))
         waited_for = {CHANGE} if is_office else {CHANGE, OFFICE}
         lines = [
-            Line(mine, _task(its, url, self.day, waited_for), _department(its))
+            Line(mine, _task(its, url, self.day, waited_for, is_own=mine), _department(its))
             if url
             else Line(mine, _summary(its, mine))
             for (mine, url), its in together.items()
@@ -99,7 +99,7 @@ def _department(misfits: Sequence[Misfit]) -> str:
     return names.pop() if len(names) == 1 else ""
 
 
-def _task(misfits: Sequence[Misfit], url: str, day: date, waited_for: set[str]) -> Task:
+def _task(misfits: Sequence[Misfit], url: str, day: date, waited_for: set[str], *, is_own: bool) -> Task:
     first = misfits[0]
     detail = f"{first.department_names}　{''.join(one.words for one in misfits)}".strip()
     deadlines = [misfit for misfit in misfits if misfit.rule.is_deadline]
@@ -108,6 +108,8 @@ def _task(misfits: Sequence[Misfit], url: str, day: date, waited_for: set[str]) 
     state = "submitted", first.rule.label
     is_awaited = all(one.waits_for in waited_for for one in misfits)
     task = Task(first.title, first.url, detail, state, due, is_awaited=is_awaited, target=due)
+    if is_own and len(misfits) == 1:
+        task = replace(task, verb=first.rule.verb, button=first.rule.button)
     if _has_legal_duty(misfits):
         task = replace(task, priority=Priority.PROMPT)
     if deadlines or is_ahead:

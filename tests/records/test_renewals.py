@@ -200,6 +200,9 @@ def test_the_others_become_proposals_or_run_out(ward):
     assert (change.status, change.continues_from.start, change.proposal.written_by) == ("draft", NEXT, ward.clerk)
     assert is_untouched(change)
     assert (successor(ward.yearly), answer_of(ward.yearly).answer, due(ward.own)) == (None, "ends", [])
+    for day, awaited in ((LAST, [True, True]), (NEXT, [False, False])):
+        (misfits,) = groups(ward.clerk, day, only="misfits")
+        assert [task.is_awaited for task in misfits.rows if "に満了し" in task.detail] == awaited
     renewals.undo_renewal(batch, reason=WHY, actor=ward.head)
     assert (len(due(ward.own)), Proposal.objects.filter(status="withdrawn").count()) == (3, 2)
 

@@ -341,6 +341,7 @@ def test_an_outsourcing_that_ends_early_owes_its_certificate(ward):
     assert (tasks(ward.clerk, date(2024, 3, 31)), set(tasks(ward.clerk))) == ({}, urls(ward.record))
     assert [fault.url for fault in checked(ward, "outsourcings").faults] == [url_of(ward.record)]
     assert marks(ward.clerk, ward.record)["certificate"][0].endswith("?stage=end")
+    assert tasks(ward.clerk)[url_of(ward.record)].verb == "返還・廃棄の証明書を登録する"
     certify(ward.record)
     assert tasks(ward.clerk) == {}
 

@@ -27,7 +27,7 @@ register(
         Group.AUDITS,
         "夜間の操作や大量の変更として抽出する基準です。",
         ["mass_count", "night_from", "night_to"],
-        name="監査で確認する操作の基準",
+        name="通常と異なる操作の基準",
         series=(),
     ),
 )

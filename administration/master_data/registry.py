@@ -117,7 +117,7 @@ class Master:
 
     @property
     def title(self) -> str:
-        """Its own name, or the model's."""
+        """Return its own name, or else that of its model."""
         return self.name or str(self.model._meta.verbose_name)
 
     @property

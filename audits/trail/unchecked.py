@@ -1,4 +1,4 @@
-"""監査で確認する操作 that no second person saw, or that changed a register outside its procedure, by kind."""
+"""通常と異なる操作 that no second person saw, or that changed a register outside its procedure, by kind."""
 
 from collections.abc import Mapping
 from datetime import date

@@ -1,4 +1,4 @@
-"""監査で確認する操作: what an auditor looks at first. None of them says that something is wrong."""
+"""通常と異なる操作: what an auditor looks at first. None of them says that something is wrong."""
 
 from collections.abc import Iterable
 from dataclasses import dataclass

@@ -208,7 +208,7 @@ def _answer_evidence(
 
 @require_GET
 def unusual_changes(request: HttpRequest) -> HttpResponse:
-    """監査で確認する操作: without a second person or a procedure, corrected afterwards, at night, many at once."""
+    """通常と異なる操作: without a second person or a procedure, corrected afterwards, at night, many at once."""
     left = backlog.before_page()
     form = PeriodForm(request.GET)
     chosen = form.cleaned_data if form.is_valid() else {}

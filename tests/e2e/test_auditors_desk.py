@@ -101,7 +101,7 @@ def test_each_of_the_auditors_five_questions_takes_at_most_three_pages(ward):
         walk.next("絞り込む")
         expect(main.get_by_role("row").filter(has_text="先月直した目的")).to_be_visible()
     with question():  # what took effect without a second person
-        walk.start("監査で確認する操作")
+        walk.start("通常と異なる操作")
         expect(main.get_by_role("heading", name="別の職員の確認を経ていない操作")).to_be_visible()
     with question():  # the evidence of one record
         open_the_history()

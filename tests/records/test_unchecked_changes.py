@@ -1,4 +1,4 @@
-"""監査で確認する操作: what no second person saw, and what changed a register outside its procedure."""
+"""通常と異なる操作: what no second person saw, and what changed a register outside its procedure."""
 
 from datetime import timedelta
 

@@ -11,5 +11,5 @@ class ExplainLateFilingView(ProposalFormView):
     form_class = LateReasonForm
     service = late_reasons.explain_late_filing
     heading = "事後届出の理由"
-    explanation = "提出より前に開始した理由を入力します。案件のページと、「監査で確認する操作」の一覧に表示されます。"
+    explanation = "提出より前に開始した理由を入力します。案件のページと、「通常と異なる操作」の一覧に表示されます。"
     success_message = "事後届出の理由を保存しました。"

@@ -25,6 +25,7 @@ from disclosures.deadlines.office_days import OfficeDays
 from disclosures.deadlines.renewals import renewals_of
 from disclosures.deadlines.services.deadlines import policy_of, prefetch_policies
 from disclosures.deadlines.terms import STATUTORY_MAXIMUM
+from disclosures.execution.plans import Plan
 from disclosures.execution.tasks import RemediesToRecord
 from disclosures.models import (
     Appeal,
@@ -218,7 +219,7 @@ class LapsedCorrections(TaskSource):
 
 
 @register
-class RequestsToFinish(TaskSource):
+class RequestsToFinish(OnOfficeDays):
     """From the decision to the closing. A paper under way and an appeal have tasks of their own."""
 
     code, title, order = "requests_to_finish", "決定後の開示等請求", 22
@@ -272,14 +273,22 @@ class RequestsToFinish(TaskSource):
             task = self.line(row, verb=verb_of(step.code), since=since, detail="写しの承認を待っています。")
             return replace(task, is_awaited=since is not None and (self.day - since).days <= WEEK)
         if step:
-            button = "送付を登録" if step.code == StepCode.SEND else self.button
             priority = None if step.code == StepCode.CLOSE else Priority.PROMPT  # the requester is waiting
-            return self.line(row, verb=verb_of(step.code, step.name), since=since, button=button, priority=priority)
+            task = self.line(row, verb=verb_of(step.code, step.name), since=since, priority=priority)
+            if step.code == StepCode.SEND:
+                return replace(task, button="送付を登録", target=self._promised_day(row, since))
+            return task
         for lapsed in steps:
             if lapsed.is_open and isinstance(lapsed.wait, RequestWait):
                 return _as_wait(self.line(row, since=since), lapsed.wait, self.day)
         code = DONE if row.waits_for == EXECUTE else row.waits_for  # only the documents themselves tell what is left
         return self.line(row, verb=verb_of(code, WAITS[code]), since=since)
+
+    def _promised_day(self, case: DisclosureRequest, since: date | None) -> date | None:
+        """A notice names the days that the sending takes. Of several notices, the shortest promise counts."""
+        plans = [Plan(outcome, self.day) for outcome in related_rows.standing(case, "outcomes")]
+        days = [plan.preparation_days for plan in plans if plan.preparation_days is not None]
+        return self.office_days.open_day(since + timedelta(days=min(days))) if since and days else None
 
 
 register(StaysToDecide)

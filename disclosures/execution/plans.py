@@ -129,6 +129,12 @@ class Plan:
     def offered_days(self) -> list[date]:
         return list(told_by(self.letter).offered_days)
 
+    @cached_property
+    def preparation_days(self) -> int | None:
+        """Return the days that the notice named for sending by the agreed method."""
+        told = told_by(self.letter)
+        return told.online_days if self.method == Method.ONLINE else told.preparation_days
+
     def why_early(self, day: date) -> str:
         """Return a sentence if a visit on that day was neither offered nor agreed."""
         if not self.offered_days or day >= min(self.offered_days[0], self.wished_on or date.max):

@@ -30,6 +30,8 @@ class Told:
     rebut_by: date | None = None
     total: int | None = None  # the sum that it asks for before the copies are posted
     is_stored: bool = False
+    preparation_days: int | None = None  # for copies by post
+    online_days: int | None = None
 
 
 def told_by(letter: Letter | None) -> Told:
@@ -41,15 +43,21 @@ def told_in(words: Mapping[str, Any], paper_day: date) -> Told:
         return _read_from_sentences(words, paper_day)
     first = values.day_in(words, "first_day")
     last = values.day_in(words, "last_day")
-    postage = words[values.VALUES].get("postage")
     return Told(
         offered_days=(first, last) if first and last else (),
-        postage=None if postage is None else int(postage),
+        postage=_number_in(words, "postage"),
         execute_on=values.day_in(words, "execute_on"),
         rebut_by=values.day_in(words, "rebut_by"),
         total=printed_total(words),
         is_stored=True,
+        preparation_days=_number_in(words, "preparation_days"),
+        online_days=_number_in(words, "online_days"),
     )
+
+
+def _number_in(words: Mapping[str, Mapping[str, str | None]], name: str) -> int | None:
+    stored = words[values.VALUES].get(name)
+    return None if stored is None else int(stored)
 
 
 def announced_days(outcome: Outcome, since: date, until: date) -> Iterator[date]:

@@ -10,6 +10,7 @@ from common.wareki import format_date
 from disclosures.appeals.services.course import file_appeal
 from disclosures.appeals.services.hearing import redecide_appeal
 from disclosures.cases.open_points import with_waits
+from disclosures.deadlines.office_days import OfficeDays
 from disclosures.deadlines.services.corrections import ask_request_correction
 from disclosures.decisions.services.documents import Found
 from disclosures.decisions.services.revisions import revise_outcome
@@ -158,6 +159,18 @@ def test_copies_that_are_asked_for_by_post_wait_for_the_money_and_are_then_a_tas
     assert [(day - TODAY).days for day in days] == [0, 14, 15]
     assert (officer.chip(), officer.figures()) == ("終了", [1, 12, 230])
     assert officer.printed("領収書を印刷") == receipt
+    assert "原本を添付" not in officer.page().response.text
+
+
+def test_paid_copies_are_due_within_the_days_that_the_notice_promised(officer):
+    officer.notify("sending")
+    ExecutionPolicy.objects.get().store_as(SYSTEM, action="load_demo", preparation_days=20)
+    officer.let_pass(14)
+    officer.record("費用が届いた", "費用の受領を登録")
+    own, _awaited = inbox_of(officer.desk.people.clerk, timezone.localdate())
+    targets = [row.task.target for row in own.rows if row.task.title == str(officer.case)]
+    assert targets == [OfficeDays().open_day(TODAY + timedelta(14 + 3))]
+    assert "原本を添付" in officer.page().response.text
 
 
 def test_the_making_of_copies_is_not_listed_after_their_posting(officer):

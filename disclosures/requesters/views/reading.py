@@ -8,7 +8,7 @@ from disclosures.appeals.decisions import Part, ruled_parts
 from disclosures.cases import related_rows
 from disclosures.execution.prices import Quantity, quantity_of
 from disclosures.kinds import RequestKind
-from disclosures.models import DisclosureRequest, Document, Outcome, OutcomeKind, Withholding
+from disclosures.models import DisclosureRequest, Document, Outcome, OutcomeKind, RequestStatus, Withholding
 from history.casekeys import CaseKeyErased
 from organization import rules
 from organization.models import User
@@ -89,7 +89,8 @@ def _document(
     case: DisclosureRequest, row: Any, number: int, withheld: Iterable[ShownPart], *, reads: bool
 ) -> ShownDocument:
     row.case = case
-    has_page = case.kind == RequestKind.DISCLOSURE and not case.erased_on
+    takes_originals = case.status in (RequestStatus.OPEN, RequestStatus.DECIDED)
+    has_page = case.kind == RequestKind.DISCLOSURE and not case.erased_on and (row.has_originals or takes_originals)
     url = row.get_absolute_url() if reads and has_page and row.may_open else ""
     title = opened(row, "title", reads=reads)
     is_withdrawn = row.outcome is not None and row.outcome.kind == OutcomeKind.WITHDRAWN

@@ -84,11 +84,11 @@ class Checks:
 
     @cached_property
     def unconfirmed_once(self) -> list[Checked]:
-        """The same for a page: 未確定の事項 does not repeat an answer that stands under its own rule."""
-        own_rules = {one.rule.code for one in self.unconfirmed} - {_UNDECIDED}
+        """List an answer under 未確定の事項 only if no other rule lists it."""
+        own_rules = {row.rule.code for row in self.unconfirmed} - {_UNDECIDED}
         others = tuple(answer for answer in self.reading.unconfirmed if answer.check not in own_rules)
-        rows = [one if one.rule.code in own_rules else replace(one, unconfirmed=others) for one in self.unconfirmed]
-        return [one for one in rows if one.unconfirmed]
+        rows = [row if row.rule.code in own_rules else replace(row, unconfirmed=others) for row in self.unconfirmed]
+        return [row for row in rows if row.unconfirmed]
 
     @cached_property
     def left_out(self) -> list[Checked]:

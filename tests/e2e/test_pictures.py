@@ -8,7 +8,12 @@ from tests.wards import add_samples
 
 pytestmark = pytest.mark.sweep
 
-HOMES = {"clerk-home": "shuno-tanto", "office-home": "kokai-tanto", "council-home": "shingikai"}
+HOMES = {
+    "clerk-home": "shuno-tanto",
+    "office-home": "kokai-tanto",
+    "council-home": "shingikai",
+    "auditor-home": "kansa",
+}
 
 
 def test_the_homes_of_the_demo_have_work_and_no_axe_finding(ward, settings, tmp_path):

@@ -23,8 +23,9 @@ _VERBS = {
     "送付を登録": "書類を送付する",
     "決裁を記録": "事後の決裁を記録する",
 }
+_IS_REISSUE = Q(kind=OuterRef("kind"), row=OuterRef("row"), approval__in=(Approval.APPROVED, Approval.RETURNED))
 # An unsent paper that is known to be wrong must not go out, so its correction takes over its task.
-_IS_BEING_CORRECTED = Exists(Dispatch.objects.filter(replaces=OuterRef("pk"), status=Status.DRAFT))
+_IS_BEING_CORRECTED = Exists(Dispatch.objects.filter(Q(replaces=OuterRef("pk")) | _IS_REISSUE, status=Status.DRAFT))
 
 
 class Dispatches(TaskSource):

@@ -21,7 +21,7 @@ from councils.minutes.changes import minutes_changes
 from councils.minutes.services import minutes as minutes_services
 from councils.models import Appointment, Convocation, Meeting, MeetingStatus, Minutes, Utterance
 from dispatches.kinds import COUNCIL, Description, LayoutUse, Options, PaperKind
-from dispatches.models import Dispatch, Status, Way
+from dispatches.models import HAS_LAPSED, Approval, Dispatch, Status, Way
 from dispatches.omissions import sheet_use
 from dispatches.services.rows import of_draft, save
 from history.facts import ChangedFact, Fact
@@ -32,6 +32,12 @@ from printing import sheets
 
 _UNDATED = "（発出日）"
 _AHEAD = (MeetingStatus.PREPARING, MeetingStatus.CONVENED)
+_TOLD = {
+    "told_day": "held_on",
+    "told_time": "starts_at",
+    "told_place": "place",
+    "told_replies_due_on": "replies_due_on",
+}
 
 
 def _fields(options: Options) -> dict[str, Any]:
@@ -105,6 +111,17 @@ class Convocations(PaperKind):
     def marks(self, keys: Collection[int]) -> dict[int, str]:
         cancelled = Meeting.objects.filter(pk__in=keys, status=MeetingStatus.CANCELLED)
         return dict.fromkeys(cancelled.values_list("pk", flat=True), "会議中止")
+
+    def held_back(self) -> QuerySet[Meeting]:
+        """A notice with the old day, time or place must not go out; the meeting's task asks for a new one."""
+        is_moved = Q()
+        for told, now in _TOLD.items():
+            # Not a negated equality, which would also hold where both are null.
+            is_moved |= Q(**{f"convocation__{told}__lt": F(now)}) | Q(**{f"convocation__{told}__gt": F(now)})
+        is_approved = Q(status=Status.DRAFT, approval=Approval.APPROVED)
+        has_other_task = is_approved | Q(approval__in=(Approval.RETURNED, Approval.OWED)) | HAS_LAPSED
+        moved = Meeting.objects.filter(is_moved, status=MeetingStatus.CONVENED, convocation__told_day__isnull=False)
+        return moved.exclude(pk__in=Dispatch.objects.filter(has_other_task, kind=self.code).values("row"))
 
     def orphans(self, written: Sequence[Any] | None) -> list[int]:
         """Nobody is invited to a meeting that was cancelled or has begun."""

@@ -90,7 +90,8 @@ class MeetingSteps:
             if self.meeting.convened_on is None:
                 return Card(Step(_NOTICE, unneeded=True, note="このシステムからは発出していません。"))
             return Card(self._issued_notice(_NOTICE, self.meeting.convened_on))
-        if dispatch and dispatch.stage in UNDER_WAY:
+        is_overtaken = dispatch and dispatch.status == Status.ISSUED and self.notice and self.notice.is_outdated
+        if dispatch and dispatch.stage in UNDER_WAY and not is_overtaken:
             return self._notice_under_way(dispatch)
         if dispatch and dispatch.status == Status.CANCELLED:
             button = self._button("convene_meeting", "開催通知を再発出")

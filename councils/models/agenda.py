@@ -165,6 +165,11 @@ class AgendaItem(CountedSaves, OfMeeting, TrackedModel):
         return self.block.kind == BlockKind.CONSULTATION and self.consultation_id is None
 
     @property
+    def may_be_oral(self) -> bool:
+        """Whether it is other business, such as the next meeting's day, which needs no paper or presenter."""
+        return self.subject == Subject.FREE and self.block.kind == BlockKind.OTHER
+
+    @property
     def reports_filing(self) -> bool:
         """Say whether its proposal is reported, as opposed to being put to the council for approval."""
         return bool(self.point) or self.block.kind != BlockKind.CONSULTATION

@@ -135,12 +135,12 @@ def without_seat(meeting: Meeting) -> Iterator[Obstacle]:
 
 
 def too_few_coming(meeting: Meeting, needed: int | None) -> Iterator[Obstacle]:
-    """Fewer members have answered that they come than the quorum `needed`; nothing while nobody was asked."""
+    """Fewer members have answered that they come than the quorum `needed`; nothing before the first answer."""
     answers = list(meeting.attendances.seated().values_list("answer", flat=True))
     if needed is None or not answers or meeting.status == MeetingStatus.OPEN or meeting.is_written:
         return
     coming, silent = sum(answer in _COMING for answer in answers), answers.count(Answer.NONE)
-    if coming < needed:
+    if coming < needed and silent < len(answers):
         words = f"出席の回答が{coming}名で、定足数{needed}名に足りません（未回答{silent}名）。"
         yield Obstacle(words, reverse("meeting_attendance", args=[meeting.pk]))
 
@@ -189,7 +189,7 @@ def number_gaps(meeting: Meeting, parts: Sequence[Part]) -> Iterator[Obstacle]:
 def without_presenter(parts: Sequence[Part]) -> Iterator[Obstacle]:
     """Items that nobody presents yet."""
     for line in _lines(parts):
-        if not line.item.presenter.strip():
+        if not line.item.presenter.strip() and not line.item.may_be_oral:
             yield _of_item("説明担当課が未入力です", line, "edit_agenda_item")
 
 
@@ -207,7 +207,7 @@ def without_paper(parts: Sequence[Part]) -> Iterator[Obstacle]:
         elif not line.papers and proposal is not None:
             words = f"資料がありません：{item.title}（資料一式には記録票のみ入ります）"
             yield Obstacle(words, reverse("meeting_papers", args=[item.meeting_id]), is_advice=True)
-        elif not line.papers:
+        elif not line.papers and not item.may_be_oral:
             page = reverse("add_meeting_paper", args=[item.meeting_id])
             words = f"資料がありません：{item.title}"
             if item.incident_id:

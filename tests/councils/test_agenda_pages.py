@@ -268,6 +268,7 @@ def test_answers_below_the_quorum_are_counted(meeting):
     for _ in range(3):
         AppointmentFactory(term=meeting.term)
     first, *_ = call_members(meeting, actor=SYSTEM)
+    assert list(too_few_coming(meeting, 2)) == []
     first.answer = Answer.LATE
     first.save_as(SYSTEM, action="record_presence")
     (remark,) = too_few_coming(meeting, 2)

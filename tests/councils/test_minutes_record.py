@@ -259,6 +259,9 @@ def test_the_headings_follow_the_meeting_until_they_are_typed_or_settled(client,
     minutes = begin_minutes(meeting, actor=SYSTEM)
     late = meeting.attendances.last()
     record_presence(late, came=True, actor=SYSTEM)
+    write(client, minutes, observers="３")
+    minutes.refresh_from_db()
+    assert minutes.observers == "3名"
     write(client, minutes, observers="なし")
     record_presence(late, came=False, actor=SYSTEM)
     Meeting.objects.get(pk=meeting.pk).store_as(SYSTEM, action="edit_meeting", place="別館", observers=2)

@@ -66,7 +66,14 @@ def test_a_coming_meeting_is_led_from_its_notice_to_its_packet(secretary):
     step = shown(secretary, meeting)["primary"]
     assert (step.note, step.button.label) == ("資料がありません：制度の在り方", "資料を追加")
     add_paper(meeting.items.get(), title="制度の在り方", text="１ 概要", is_ready=True, actor=SYSTEM)
-    packet = shown(secretary, meeting)["primary"].button
+    oral = {"block": "other", "subject": "free", "title": "次回の日程", "token": uuid.uuid4()}
+    secretary.post(reverse("add_agenda_item", args=[meeting.pk]), oral)
+    page = secretary.get(meeting.get_absolute_url())
+    assert "次回の日程" in page.text
+    assert "未提出" not in page.text
+    assert "未入力です：次回の日程" not in page.text
+    packet = shown(secretary, meeting)["packet"].step.button
+    assert packet.label == "資料一式を確定"
     secretary.post(packet.url, packet.fields)
     assert shown(secretary, meeting)["primary"] is None
 
@@ -143,6 +150,19 @@ def test_a_refused_notice_keeps_its_button_and_its_message_follows_the_sending(s
     assert "PDFを開いて印刷" in secretary.get(coming.get_absolute_url()).text
     sent = secretary.post(url, {"sending": "now", "means": "letter"})
     assert "送付を登録しました" in secretary.get(sent["Location"]).text
+
+
+@pytest.mark.parametrize("change", [{"place": "別館"}, {"starts_at": time(9)}, {"held_on": date(2099, 1, 5)}])
+def test_an_unsent_notice_of_a_moved_meeting_is_not_offered_for_sending(secretary, staff, coming, change):
+    told(coming)
+    coming.store_as(SYSTEM, action="edit_meeting", starts_at=time(10))
+    url = reverse("convene_meeting", args=[coming.pk])
+    secretary.post(url, {"sending": "later"})
+    assert len(tasks(staff, "papers_to_send")) == 1
+    coming.refresh_from_db()
+    coming.store_as(SYSTEM, action="edit_meeting", **change)
+    assert shown(secretary, coming)["primary"].button.label == "開催通知を再発出"
+    assert not tasks(staff, "papers_to_send")
 
 
 def test_a_prepared_meeting_is_a_wait_until_its_agenda_changes(secretary, staff, coming):

@@ -157,6 +157,7 @@ def test_a_convocation_is_approved_as_typed_and_a_second_one_names_the_first(des
     meeting = meeting_of(TermFactory(), held_on=TODAY + timedelta(20), place="会議室")
     secretary, url = browser(person(Role.SECRETARIAT, desk.department)), reverse("convene_meeting", args=[meeting.pk])
     typed = {"text": "資料は後日送付します。", "reply_by": str(TODAY + timedelta(10))}
+    typed["previewed"] = secretary.get(url).context["previewed"]
     assert secretary.post(url, boxes(secretary, url) | typed | {"submit_for_approval": "1"}).status_code == 303
     dispatch = approve_dispatch(Dispatch.objects.latest("pk"), on=TODAY, actor=desk.head)
     form = boxes(secretary, url) | {"has_seal": "", "allow_missing": ""}
@@ -173,6 +174,9 @@ def test_a_convocation_is_approved_as_typed_and_a_second_one_names_the_first(des
         assert groups(colleague)["meetings"].rows[0].button == "再発出"
         assert secretary.post(url, boxes(secretary, url) | {"submit_for_approval": "1"}).status_code == 303
         assert groups(colleague)["meetings"].rows[0].button != "再発出"
+        assert "papers_to_send" not in groups(colleague)
+        approve_dispatch(Dispatch.objects.latest("pk"), on=TODAY, actor=desk.head)
+        assert [one.button for one in groups(colleague)["papers_to_send"].rows] == ["発出"]
     choose(Mode.NONE)
     second = convene_meeting(meeting, actor=SYSTEM).convocation
     dispatch.refresh_from_db()

@@ -173,12 +173,9 @@ class ConveneMeetingView(IssueMixin, MeetingFormView):
         with refusals_in(form):
             preview = self._preview(form.cleaned_data)
             if "preview" not in self.request.POST:
-                if seen == preview["previewed"]:
+                if seen == preview["previewed"] or SUBMIT in self.request.POST:  # the approver will read it
                     return super().form_valid(form)
-                step = "決裁を依頼" if SUBMIT in self.request.POST else "発出"
-                messages.warning(
-                    self.request, f"未発出です。変更後の印刷プレビューを確認してから、{step}してください。"
-                )
+                messages.warning(self.request, "未発出です。変更後の印刷プレビューを確認してから、発出してください。")
             return render(self.request, self.template_name, self.get_context_data(form=form, **preview))
         return self.form_invalid(form)
 

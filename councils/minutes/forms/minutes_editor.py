@@ -173,6 +173,11 @@ class MinutesEditorForm(SpeakerFieldsForm):
         options = [(pk, title, str(pk) == chosen) for pk, title in fields["item"].field.choices]  # type: ignore[attr-defined]
         return Row(number, row, fields, options, any(title in self.absent for title in titles_in(row.speaker)))
 
+    def clean_observers(self) -> str:
+        """Give a newly typed number its unit, as the closing form's count gets it."""
+        typed: str = self.cleaned_data["observers"]
+        return f"{int(typed)}名" if typed.isdecimal() and typed != self.minutes.observers else typed
+
     def clean(self) -> dict[str, Any]:
         """Conflicts, members' names and the transcript."""
         given = self.cleaned_data

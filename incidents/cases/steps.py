@@ -311,7 +311,8 @@ class Progress:
     def _notice(self) -> Step:
         notice, title = self.duties.notice, "本人への通知"
         links = self._links("電話・訪問・不達を記録", "edit_tellings", f"?audience={Audience.PERSONS}")
-        links += self._links("通知しない場合", "exempt_notice") if notice.articles else []
+        if notice.articles and (notice.is_open or notice.exemption):
+            links += self._links("通知しない場合", "exempt_notice")
         if notice.is_partly_given:
             return voluntary_notice_step(notice, links)
         if notice.issued_on and not notice.is_open:

@@ -54,7 +54,12 @@ class WritePaper(CompleteStatementView):
 
     def page_context(self, form: CompleteStatementForm) -> dict[str, Any]:
         form.is_valid()
-        fragment = finished_page(*completed(self.object, form.arguments() if form.is_bound else {}))
+        typed: Mapping[str, Any] = {}
+        if form.is_bound:
+            typed = form.arguments()
+        elif "text_other" in form.needed:  # the form proposes a text that the draft does not have yet
+            typed = {"texts": {"other": form.initial["text_other"]}}
+        fragment = finished_page(*completed(self.object, typed))
         return {"statement": self.object, "fragment": fragment, "standing": self.standing}
 
 

@@ -76,7 +76,6 @@ def _ward_knowing(incident: Incident) -> Knowing:
         return first._replace(advice=advice)
     day = format_date(told.start, "weekday")
     advice = f"発覚日は{noticed.told()}ですが、報告期限は{who}から連絡を受けた{day}から起算します。"
-    advice += "できるだけ早く報告してください。"
     words = f"{label}（1日目）は{day}です。{_WHY}"
     return Knowing(told.start, words, True, told.start, "" if noticed.start == told.start else advice)
 

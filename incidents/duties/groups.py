@@ -20,6 +20,7 @@ class Groups:
     `reached`: told of anything, also if items were added since. `gap`: in words, what the entries so far leave out.
     `is_assumed`: the count fell while some were owed, and these are taken to have left it.
     `bound`: in words, a `total` that is only an upper bound, so that `owed` is no number of persons.
+    `is_gap_counted`: `gap` says no more than `owed` does.
     """
 
     total: int | None = None
@@ -32,6 +33,7 @@ class Groups:
     gap: str = ""
     is_assumed: bool = False
     bound: str = ""
+    is_gap_counted: bool = False
 
     def __str__(self) -> str:
         has_earlier_notice = self.reached > self.told + self.returned + self.excused
@@ -92,7 +94,8 @@ def groups_of(entries: Sequence[Coverage], now: Coverage, laws: Collection[Law],
         return replace(groups, gap=f"{lacking}、増加した{more}" if more else lacking)
     if now.is_upper_bound and groups.owed:
         return replace(groups, gap="残りの本人（人数は未確定）" if entries else "")
-    return replace(groups, gap=f"残りの{in_words(left) or '本人（人数不明）'}" if entries else "")
+    gap = f"残りの{in_words(left) or '本人（人数不明）'}" if entries else ""
+    return replace(groups, gap=gap, is_gap_counted=left == {PERSONS: groups.owed})
 
 
 def _moved(groups: Groups, entry: Coverage, whole: int, *, is_current: bool, keeps_excused: bool) -> Groups:

@@ -91,7 +91,9 @@ class PersonsNotice:
         again = _OUTGROWN if self.is_exemption_outgrown else ""
         if self.exemption and self.unexcused:
             again = f"{'、'.join(self.unexcused)}の通知は、不開示情報を理由に省略できません。"
-        return f"{self.groups}{again}{self.groups.gap and f'{self.groups.gap}について、通知していません。'}"
+        if self.groups.gap and not self.groups.is_gap_counted:
+            again += f"{self.groups.gap}について、通知していません。"
+        return f"{self.groups}{again}"
 
 
 @dataclass(frozen=True)

@@ -224,7 +224,7 @@ def test_a_contractors_ransomware_case_owes_more_when_its_count_grows(ward):
     field(page, "対象の人数").fill("48213")
     field(page, "訂正の理由").fill("調査で判明したため")
     office.press()
-    expect(page.locator("main")).to_contain_text("残りの45,213名")
+    expect(page.locator("main")).to_contain_text("未通知45,213人")
     office.paper(fill_statement)
     assert "訂正" in office.primary  # of the public page, which still has the first count
     office.press()

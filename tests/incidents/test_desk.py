@@ -237,6 +237,8 @@ def test_a_second_paper_is_written_under_a_warning_and_the_head_is_led_from_one_
     prompt, notice = Statement.objects.get(), drafted(incident, StatementKind.NOTICE, day=TODAY)
     shown = opened(office, incident, f"?paper={notice.pk}")
     assert "決裁の取り直し" in words(shown)
+    assert "「直ちに公表」です。決裁待ちの書類があります" in words(opened(office, incident))
+    assert "その他参考となる事項" not in words(shown.get_element_by_id("paper"))
     assert send(office, shown, "保存して決裁依頼", number="第2号").status_code == 303
     shown = opened(head, incident, f"?paper={notice.pk}")
     following = html.fromstring(head.get(send(head, shown, "決裁")["Location"]).text)

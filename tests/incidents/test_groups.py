@@ -50,6 +50,14 @@ def post(office, url, **typed):
     return office.post(url, boxes(office, url) | typed)
 
 
+def test_the_exemption_is_offered_until_everybody_is_told(office):
+    incident = leak("120名分")
+    for persons, is_offered in ((50, True), (70, False)):
+        told(incident, persons, reach="owed")
+        links = listed(office, incident)["本人への通知"].links
+        assert ("通知しない場合" in [link.label for link in links]) == is_offered
+
+
 def test_d1_a_second_notice_to_the_same_persons_adds_nobody(office):
     incident = reported_to_the_commission(leak("120名分"))
     issued(complete(drafted(incident, NOTICE)), persons=60, records_telling=True)
@@ -58,7 +66,7 @@ def test_d1_a_second_notice_to_the_same_persons_adds_nobody(office):
     assert "対象となる本人は60人" in post(office, url, persons="61", reach="told").text
     assert post(office, url, persons="60", reach="told", number_checked="on", sending="now").status_code == 303
     assert numbers(incident) == (60, 0, 0, 60)
-    assert "通知済み60人、未通知60人" in listed(office, incident)["本人への通知"].note
+    assert "通知済み60人、未通知60人。個人情報の保護" in listed(office, incident)["本人への通知"].note
     with refused(StillOpen, match="残りの60名分"):
         close_incident(incident, on=TODAY, actor=SYSTEM)
     assert "通知済みの本人（60名）に通知" in texts(drafted(incident, FINAL, "act", TODAY))["person_response"]

@@ -74,8 +74,11 @@ def test_a_count_that_grows_is_notified_and_reported_again_before_closing(office
     with refused(StillOpen, match=f"続報.*増加した{left}.*本人への通知.*残りの{left}"):
         close_incident(incident, on=TODAY, actor=SYSTEM)
     assert not any(one.is_late for one in duties(incident).deadlines)
-    assert (step(office, incident).button.label, left in step(office, incident).note) == ("通知文を作成", True)
-    assert f"残りの{left}" in office.get(tab_url(incident, "duties")).text
+    asked = step(office, incident)
+    assert asked.button.label == "通知文を作成"
+    untold = f"未通知{left.removesuffix('名分')}人"
+    assert untold in asked.note
+    assert untold in office.get(tab_url(incident, "duties")).text
     sent(incident, NOTICE, TODAY)
     assert step(office, incident).button.label == "確報を作成"
     sent(incident, FINAL, TODAY, law="act")
@@ -185,6 +188,7 @@ def test_a_contractors_case_counts_from_the_day_the_municipality_was_told(office
     first, second = duties(incident).deadlines
     assert (first.is_late, second.last) == (False, final)
     assert f"発覚日は{format_date(date.fromisoformat(noticed))}" in office.get(incident.get_absolute_url()).text
+    assert "報告してください" not in duties(incident).knowing.advice
     untold = duties(changed(incident, "2名分", department_knew_on="")).knowing
     assert (untold.day.isoformat(), "連絡を受けた日を" in untold.advice) == (noticed, True)
 

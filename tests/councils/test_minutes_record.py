@@ -87,6 +87,7 @@ def test_the_published_minutes_have_the_real_explainer_the_late_member_and_the_c
     assert sheets.values(minutes)["members"].endswith(f"、{late}（午前10時30分から）")
     assert opened(client, minutes)["members"].endswith(f"、{late}（午前10時30分から）")
     remark = minutes.utterances.get(speaker="委員")
+    assert remark.history.latest("history_id").action == "refresh_minutes"  # Shifted by the explainer, not by hand.
     write(client, minutes, **{f"text-{remark.pk}": "三年で消しますか。", "then": "send"})
     write(client, minutes, then="settle")
 

@@ -28,7 +28,7 @@ def redraft_lines(minutes: Minutes, actor: Actor) -> None:
             )
         elif row.position != position:
             row.position = position
-            row.save_as(actor, action="move_utterance")
+            row.save_as(actor, action=_ACTION)
     for row in stored.values():
         # A removed row that keeps its kind was struck out by a person, and would not be drafted again.
         row.kind = ""

@@ -17,6 +17,7 @@ from records.contracts.companies import last_of_company, last_of_former_company
 from records.contracts.services import contracts
 from records.filings.links import part_url
 from records.models import CommentState, Confirmation, OutsourcingVersion, Paper, Proposal, RecordVersion, ReviewComment
+from records.models.renewals import RenewalChoice, RenewalLine
 from records.proposals.presenting import Card
 from records.proposals.self_approvals import OWN_FILINGS, self_approver_of
 from records.proposals.services.authorship import edited_since_return, is_own_work
@@ -257,8 +258,15 @@ class Progress:
             button=Button("確認", reverse("confirm_provision", args=[own.pk])) if own else None,
         )
 
+    def _is_renewal(self) -> bool:
+        if not any(isinstance(record, OutsourcingVersion) and record.replaces_id for record in self.records):
+            return False
+        return RenewalLine.objects.filter(proposal=self.proposal, choice=RenewalChoice.RENEW).exists()
+
     def _acceptance(self) -> Step:
         title = localize("情報公開課の受理")
+        if self.status == Status.NOTIFIED and self._is_renewal():
+            return Step(title, unneeded=True, note="年度更新は、課長の承認で届出済になります。")
         if self.status in FINAL and self.status != Status.SUBMITTED:
             return Step(title, done=True)
         links = self._links(return_proposal="差戻し")
@@ -317,7 +325,7 @@ class Progress:
             yield self._settling(Route.REPORT, "審議会への報告", "report_proposal", "報告を登録")
         if not routes & {Route.CONSULTATION, Route.REPORT}:
             rest = "不要です。業務登録が残っています。" if waits else "手続は完了しています。"
-            yield Step("報告・諮問", unneeded=True, note=f"届出として受理したため、{rest}")
+            yield Step("報告・諮問", unneeded=True, note=f"届出のため、{rest}")
 
     def _settling(self, route: Route, title: str, action: str, label: str) -> Step:
         if not open_records(self.records, route):

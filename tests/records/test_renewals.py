@@ -163,6 +163,8 @@ def test_the_only_officer_renews_with_a_decision_on_paper(ward):
 def test_one_renewed_contract_is_undone_by_itself_and_can_end_early(ward, client):
     batch = renewals.approve_renewal(requested(ward.own, ward.clerk), actor=ward.head)
     client.force_login(ward.head)
+    page = client.get(successor(ward.endless).proposal.get_absolute_url()).text
+    assert ("年度更新は、課長の承認で届出済になります。" in page, "受理したため" in page) == (True, False)
     url = f"{reverse('undo_renewal', args=[batch.pk])}?line={batch.lines.get(record=ward.endless).pk}"
     assert url in client.get(batch.get_absolute_url()).text
     assert [client.post(url, {"reason": WHY}).status_code for _ in range(2)] == [303, 422]

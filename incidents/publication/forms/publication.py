@@ -124,7 +124,7 @@ class WordingForm(SummaryForm):
         required=False,
         min_value=1,
         max_value=MOST_PERSONS,
-        help_text="誤って受け取った人や事業者の数です。",
+        help_text="誤って受け取った方の人数です。事業者などで人数が不明の場合は、空欄にします。",
     )
     # A released POST lacks it, and all its lines were typed for the public.
     offers_lines = forms.CharField(widget=forms.HiddenInput, required=False, initial="1")

@@ -116,14 +116,14 @@ def _cut_short(rows: list[Row], rest: Counter[TaskSource], room: int) -> Pile:
 
 
 def _case_row(rows: list[Row]) -> Row:
-    """A deed that two sources name appears once, with the deadline of either, unless that would fold it."""
+    """A deed that two sources name appears once, with the deadline of either. It is a row if either is."""
     deeds: list[Row] = []
     for row in sorted(rows, key=lambda row: (row.task.countdown is None, not row.source.is_legal, row.source.order)):
         twin = next((place for place, deed in enumerate(deeds) if _is_same_deed(row, deed)), None)
         if twin is None:
             deeds.append(row)
         elif row.is_current and not deeds[twin].is_current:
-            deeds[twin] = row
+            deeds[twin] = deeds[twin]._replace(task=replace(deeds[twin].task, begins_on=row.source.day))
     first, *following = sorted(deeds, key=_place_in_case)
     return first._replace(following=following)
 

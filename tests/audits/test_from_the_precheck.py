@@ -55,7 +55,7 @@ def test_from_the_plan_to_the_confirmed_improvement_in_24_page_loads():
     proof = SimpleUploadedFile("記録.pdf", pdf())
     walk.press("報告", improvement="課内研修を行った。", improved_on=f"{today:%Y/%m/%d}", proof=proof)
     walk.home(office)
-    walk.press("確認*研修の記録*")
+    walk.press("報告を確認*研修の記録*")
     walk.press("改善を確認*")
     walk.check(24)
     assert Notice.objects.get(user=clerk, text__contains="改善を報告してください").read_at

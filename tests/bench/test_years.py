@@ -119,7 +119,8 @@ def test_a_change_to_a_closed_year_gives_the_same_tasks_as_comparing_everything(
     assert list(verify()) == []
     assert statements(partial(as_it_stands, YearlyTable.objects.latest("fiscal_year"))) == 3
     today = timezone.localdate()
-    request = DisclosureRequest.objects.filter(retention_years=cases.KEPT_YEARS).earliest("pk")
+    aged = DisclosureRequest.objects.filter(retention_years=cases.KEPT_YEARS, fiscal_year__gt=2021)  # not the demo's
+    request = aged.earliest("pk")
     final = Statement.objects.filter(kind=StatementKind.FINAL).latest("pk")
     dispatch = Dispatch.objects.get(kind=Statement.PAPER_KIND, row=final.pk)
     leak = final.incident

@@ -117,7 +117,7 @@ def test_published_minutes_need_correction_while_a_result_differs_from_what_they
     client.force_login(secretary)
     for row in (meeting, minutes):
         assert "会議要録の訂正が必要です" in client.get(row.get_absolute_url()).text
-    assert "訂正が必要な会議の記録" in client.get(reverse("home")).text
+    assert "記録を訂正" in client.get(reverse("home")).text
     with refused(CannotGoBack):
         reopen_meeting(meeting, reason=REASON, actor=secretary)
     with rolled_back():

@@ -77,7 +77,7 @@ def test_a_department_is_asked_answers_with_a_phrase_and_the_office_reads_it(off
     typed = {"first": department.pk, "second": "", "third": "", "question": "録音もさがしてください。", "due_on": due}
     assert office.post(url("refer_request", case.pk), typed).headers["Location"] == case.get_absolute_url()
     referral = Referral.objects.get()
-    assert "回答待ちの開示等請求の照会" in text(clerk, "/")
+    assert "文書の有無を回答する" in text(clerk, "/")
     page = text(clerk, url("answer_referral", referral.pk))
     assert SUBJECT in page
     assert "録音もさがしてください。" in page
@@ -87,7 +87,7 @@ def test_a_department_is_asked_answers_with_a_phrase_and_the_office_reads_it(off
         **rows("withheld", {"document": "", "part": "氏名", "ground": f"{phrase.ground_id}-{phrase.pk}", "reason": ""}),
     }  # fmt: skip
     assert clerk.post(url("answer_referral", referral.pk), answer).status_code == 303
-    assert "回答待ちの開示等請求の照会" not in text(clerk, "/")
+    assert "文書の有無を回答する" not in text(clerk, "/")
     page = tab(office, case, "course")
     assert all(words in page for words in ("回答済", TITLE, "3枚", REASON, "法第78条第1項第2号"))
 

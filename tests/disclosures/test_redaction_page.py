@@ -78,7 +78,7 @@ def test_a_file_too_large_or_with_too_many_pages_is_refused(office):
 def test_the_page_is_there_for_those_who_hand_out_and_nobody_else(client):
     assert signed_in(Role.AUDITOR).get(reverse("check_redaction")).status_code == 403
     assert client.get(reverse("check_redaction")).status_code == 302
-    assert "墨塗りの検査" in signed_in(Role.CLERK).get(reverse("referral_list")).content.decode()
+    assert "墨塗りの検査" in signed_in(Role.CLERK).get(reverse("request_list")).content.decode()
 
 
 def test_the_name_of_the_copy_stays_out_of_the_logs(caplog, office):

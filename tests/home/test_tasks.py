@@ -107,7 +107,7 @@ def test_a_returned_renewal_is_a_row_long_before_its_day(inbox):
 def test_a_later_deadline_does_not_fold_the_same_deed_that_another_source_has_due(inbox):
     same = {"key": "paper:1", "case": "request:1"}
     own = inbox(source("requests", [20], **same), source("papers_to_send", [None], since=TODAY, **same)).own
-    assert [(row.days, row.following) for row in own.current.rows] == [(1, [])]
+    assert [(row.days, row.following) for row in own.current.rows] == [(20, [])]
 
 
 @pytest.mark.parametrize(

@@ -39,7 +39,7 @@ def test_a_department_writes_a_paper_from_the_request_until_it_submits(client):
     assert not rules.may_on(person(Role.CLERK), "supplement_paper", proposal)
 
     client.force_login(clerk)
-    assert "資料の提出を依頼されている案件" in client.get(reverse("home")).text
+    assert "資料を提出する" in client.get(reverse("home")).text
     assert "構成図も" in client.get(proposal.get_absolute_url()).text
     with pytest.raises(supplements.NoPaperToSubmit):
         supplements.submit_papers(proposal, actor=clerk)

@@ -30,7 +30,7 @@ and so has a stand-in.
 「戻し方」: the action that leads back, or 取消不可 (cause) and why; 編集 and 閲覧 change no state, nor does a blank.
 """
 MARKS = {Scope.WARD: "●", Scope.OWN: "○", Scope.OWN_OR_SHARED: "◎"}
-SHORT = {
+SHORT: dict[Role | Post, str] = {
     Role.CLERK: "担当",
     Role.HEAD: "課長",
     Role.OFFICE: "公開",

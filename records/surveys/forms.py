@@ -3,7 +3,7 @@
 import unicodedata
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
-from datetime import timedelta
+from datetime import date, timedelta
 from typing import Any
 
 from django import forms
@@ -11,13 +11,16 @@ from django.forms.boundfield import BoundField
 from django.utils import timezone
 
 from common import fiscal_year
+from common.explicit_answers import ask
 from common.formfields import WholeDateField
 from common.forms import WardForm
+from common.wareki import format_date
 from records.models import Survey, SurveyRow, SurveySheet
 from records.models.surveys import MOST_PERSONS, MOST_TIMES
 from records.proposals.forms.proposals import TokenForm
+from records.surveys import surveys
 from records.surveys.services.answering import ANSWERED, Answer, Limits, StaleAnswers, faults
-from web.forms import ECHO, StepForm, text_box
+from web.forms import ECHO, StepForm, day_box, text_box
 
 YEARS = 10
 DAYS_TO_ANSWER = 30
@@ -31,6 +34,16 @@ LABELS = {
     "jump_reason": "増減の理由",
     "lock": "保存回数",
 }
+
+
+class RefreshSurveyForm(StepForm):
+    """Asks for a new deadline where a department would get a further row after the old one."""
+
+    def __init__(self, *, survey: Survey, today: date, **kwargs: Any) -> None:
+        super().__init__(**kwargs)
+        if survey.due_on < today and surveys.has_new_records(survey):
+            passed = f"回答期限（{format_date(survey.due_on)}）を過ぎています。未提出のすべての課に適用します。"
+            self.fields["due_on"] = ask(day_box("新しい回答期限", required=False, help_text=passed))
 
 
 class CountField(forms.IntegerField):

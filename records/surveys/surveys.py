@@ -131,6 +131,12 @@ def by_department(found: Iterable[Due], day: date) -> dict[Department, list[Due]
     return answering
 
 
+def has_new_records(survey: Survey) -> bool:
+    """Return whether a record of the survey's year has no row yet."""
+    asked = {key_of_row(row) for row in SurveyRow.objects.filter(survey=survey)}
+    return any(due.key not in asked for due in due_records(survey.fiscal_year))
+
+
 def unasked_count(survey: Survey) -> int:
     """How many records of the survey's year have no row, or have left the year and are still asked; one query."""
     parts = []

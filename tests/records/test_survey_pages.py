@@ -1,6 +1,7 @@
 """状況調査のページ: what the office and a department see and type."""
 
 import re
+from datetime import timedelta
 
 import pytest
 from django.test import Client
@@ -10,6 +11,9 @@ from django.utils import timezone
 from bench.pages import rows_a_page
 from bench.timing import statements
 from bench.visitors import Visitor
+from common.explicit_answers import served_values
+from common.wareki import format_date
+from notices.models import Notice
 from organization.models import Role
 from records.models import Survey, SurveyRow, SurveySheet
 from records.surveys.services import answering, surveying
@@ -21,6 +25,7 @@ from tests.records.survey_factories import (
     YEAR,
     answer,
     answered,
+    late_record,
     opened,
     policy,
     record_in_force,
@@ -31,7 +36,7 @@ from tests.records.survey_factories import (
 )
 from tests.wards import shared
 from tests.web.test_exports import exported, shown
-from tests.writes import rolled_back
+from tests.writes import nothing_written, rolled_back
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("module_layouts")]
 UNKNOWN = "本人の同意による利用・提供は別に集計し、合計には含めていません"
@@ -232,6 +237,22 @@ class TestASheetOfFourRows:
         text = text_of(answer.content).replace("\n", "")
         for words in ("状況調査票", "令和4年度", "目的外利用の業務", "1,234", "令和5年5月8日", "窓口"):
             assert words in text
+
+    def test_a_record_that_is_added_after_the_deadline_gets_a_new_one(self, sheet):
+        late_record(sheet.department)
+        clerk = person(Role.CLERK, sheet.department)
+        office = signed_in(person(Role.OFFICE))
+        url = reverse("refresh_survey", args=[sheet.survey_id])
+        served = served_values(office.get(url).context["form"]) | {"due_on": ""}
+        due_on = timezone.localdate() + timedelta(days=14)
+        with nothing_written():
+            assert office.post(url, served).status_code == 422
+            assert "本日以降" in office.post(url, served | {"due_on": "令和5年6月1日"}).text
+        with rolled_back():
+            assert office.post(url).status_code == 303  # a released POST
+        office.post(url, served | {"due_on": str(due_on)})
+        assert Survey.objects.get().due_on == due_on
+        assert format_date(due_on) in Notice.objects.get(user=clerk, text__contains="追加されました").text
 
     def test_lists_and_sheets_ask_the_same_number_of_statements_for_many_rows(self, sheet):
         department, survey = sheet.department, sheet.survey

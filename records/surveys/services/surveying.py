@@ -74,13 +74,15 @@ def open_survey(*, year: int, due_on: date, token: UUID, actor: Actor, on: date,
 
 
 @transaction.atomic
-def refresh_survey(survey: Survey, *, actor: Actor, on: date) -> int:
+def refresh_survey(survey: Survey, *, actor: Actor, on: date, due_on: date | None = None) -> int:
     """対象の読み直し: rows for records that came into force since, and the names as they read now; answers how many.
 
     A submitted sheet that gets a further row goes back to its department. A record that a correction took out of the
-    year keeps its row, which is no longer counted.
+    year keeps its row, which is no longer counted. `due_on` is a new deadline for all sheets. Raises DuePassed.
     """
     survey = locked(survey, actor, "refresh_survey")
+    if due_on is not None:
+        _set_due(survey, due_on, "refresh_survey", "調査の対象を更新したため", actor, on)
     rows = {surveys.key_of_row(row): row for row in SurveyRow.objects.filter(survey=survey)}
     found = surveys.due_records(survey.fiscal_year)
     current = {due.key: due for due in found}

@@ -12,8 +12,9 @@ from common.paging import ListPage
 from organization import rules
 from records.models import SheetStatus, Survey, SurveyPolicy, SurveyRow
 from records.surveys import surveys
-from records.surveys.forms import OpenSurveyForm
+from records.surveys.forms import OpenSurveyForm, RefreshSurveyForm
 from records.surveys.services import surveying
+from records.surveys.services.campaigns import DuePassed
 from web.columns import NUMBER, Column, state_column
 from web.editing import ServiceFormView
 from web.filters import ChipFilter
@@ -170,10 +171,13 @@ class SurveyStepView(ServiceFormView):
 
 class RefreshSurveyView(SurveyStepView):
     service = surveying.refresh_survey
+    form_class = RefreshSurveyForm
+    form_takes = {"survey": "object", "today": "today"}
+    error_fields = {DuePassed: "due_on"}
     submit_label = "対象を更新"
     explanation = (
         "調査の開始後に効力が生じた記録を追加し、取りやめになった記録を対象外にします。"
-        "行が追加された提出済みの調査票は、課に返却します。回答期限を過ぎている場合は、続けて期限を変更してください。"
+        "行が追加された提出済みの調査票は、課に返却します。"
     )
     success_message = "対象を更新し、{result}件を追加しました。"
 

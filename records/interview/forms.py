@@ -153,6 +153,13 @@ class PageForm:
             self._fill_from(activity_values.activity_of(record))
         self._fill_from_earlier_sheet(records)
         self._propose_responsible()
+        self._mention_registered_items(offered)
+
+    def _mention_registered_items(self, registered: str) -> None:
+        """Only the clerk knows whether an item is new or is registered under another name."""
+        if self.items and registered:
+            field = self.form[self.items]
+            field.help_text = f"{field.help_text}業務登録にない項目を扱うときは、業務登録の変更も必要です。"
 
     def _ask_company(self, following: Mapping[RecordVersion, Sequence[Question]]) -> None:
         """Ask where the answer decides something: in a change, or with values that belong to the company."""

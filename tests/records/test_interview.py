@@ -291,6 +291,15 @@ def test_the_items_of_the_activity_are_offered_without_their_numbering(registere
     assert [value for value, _ in form.fields["registered_items"].choices] == offered
 
 
+@pytest.mark.parametrize("provided", ["", "氏名"])
+def test_the_items_question_says_that_a_new_item_changes_the_activity_too(provided):
+    page = next(one for one in pages()["linkage"] if one.slug == "items")
+    record = the_record(draft(LINKAGE, provided_items=provided))
+    for registered in ("氏名、住所", ""):
+        form = PageForm(None, record, page.questions, registered).form
+        assert ("業務登録の変更も必要" in form["provided_items"].help_text) == bool(registered)
+
+
 def test_the_head_is_told_of_a_new_file(client):
     proposal = answer_all(client, start(client, "linkage", makes_file="yes"))[0].context["proposal"]
     steps.request_approval(proposal, actor=person(Role.CLERK, proposal.department))

@@ -16,6 +16,7 @@ from disclosures.decisions.services.documents import Found
 from disclosures.decisions.services.revisions import revise_outcome
 from disclosures.execution.services.returns import record_copy_return
 from disclosures.execution.services.third_parties import tell_third_party
+from disclosures.letters.facts import last_day_to_apply_on
 from disclosures.letters.services.issues import set_day
 from disclosures.models import DisclosureRequest, ExecutionPolicy, FeeSchedule
 from disclosures.statistics.breakdowns import breakdowns
@@ -26,7 +27,7 @@ from organization.models import Role
 from tests.disclosures.factories import PERSON, received, reference
 from tests.disclosures.letters import drafted, edited, text
 from tests.disclosures.standing import again
-from tests.disclosures.steps import ON, TITLE, asked, documented, executed, heard, name_withheld, notified
+from tests.disclosures.steps import ON, TITLE, asked, decided, documented, executed, heard, name_withheld, notified
 from tests.disclosures.test_desk import BLANKS, answered_request, office, press
 from tests.disclosures.test_law_requests import won
 from tests.dispatches.desk import TODAY, choose
@@ -184,12 +185,16 @@ def test_the_making_of_copies_is_not_listed_after_their_posting(officer):
 def test_a_notice_that_leaves_late_still_leaves_time_for_the_post(officer):
     officer.notify()
     ExecutionPolicy.objects.get().store_as(SYSTEM, action="load_demo", first_day=3)
-    offer = f"・事務所で実施できる日　{format_date(ON + timedelta(3))}から{format_date(ON + timedelta(30))}まで"
-    letter = drafted(again(notified().case), paper_day=ON)
+    letter = drafted(again(decided(received()).case), paper_day=ON)
+    last_day = last_day_to_apply_on(letter.case, ON)
+    offer = f"・事務所で実施できる日　{format_date(ON + timedelta(3))}から{format_date(last_day)}まで"
     lines = [offer if "実施できる日" in line else line for line in text(letter, "execution").splitlines()]
     letter = edited(edited(letter, execution="\n".join(lines)), purpose="相談のため")
     set_day(letter, ON + timedelta(4))
     assert f"{format_date(ON + timedelta(7))}から" in text(letter, "execution")
+    last_to_apply = last_day_to_apply_on(letter.case, letter.paper_day)
+    assert last_to_apply > last_day
+    assert f"から{format_date(last_to_apply)}まで" in text(letter, "execution")
 
 
 def test_copies_that_come_back_are_owed_again_and_paid_for_once(officer):

@@ -229,6 +229,15 @@ def move_day(letter: Letter, words: Words, day: date) -> None:
     for name, old in before.items():
         if old and (new := after[name]):
             _move_value(words, name, old, new, day)
+    if before["apply_by"] and after["apply_by"]:
+        _extend_offer(words, before["apply_by"], after["apply_by"])
+
+
+def _extend_offer(words: Words, old_deadline: date, new_deadline: date) -> None:
+    """Keep the days for a visit from ending before the period for the 申出, if they did not before."""
+    last_day = values.day_in(words, "last_day")
+    if last_day and old_deadline <= last_day < new_deadline:
+        values.enter(words, "last_day", new_deadline.isoformat())
 
 
 def _move_value(words: Words, name: str, old: date, new: date, paper_day: date) -> None:

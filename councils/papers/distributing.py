@@ -6,6 +6,7 @@ from django.urls import reverse
 from django.utils import timezone
 
 from councils.models import Meeting, MeetingPaper
+from councils.papers.enclosures import send_enclosures
 from councils.papers.packet import papers_of, print_packet, print_paper
 from councils.papers.packet_contents import contents_digest
 from councils.papers.services import distribute, require_distributable
@@ -120,6 +121,7 @@ def work(
         step(1, 1)
     with jobs.completing(job, progress):
         made = distribute(row, content, paper=one, actor=job.owner, note=note, source_digest=source, is_sent=is_sent)
+        send_enclosures(made, on=today)
         done = "配布として保管" if is_sent else "作成"
         job.message = f"{made.pages:,}ページの{one.label if one else '資料一式'}を{done}しました。"
         job.result_url = reverse("download_file", args=[made.file_id])

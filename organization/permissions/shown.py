@@ -37,6 +37,7 @@ SHOWN: dict[str, tuple[str, ...]] = {
     **dict.fromkeys(["confirm_provision", "object_to_provision", "confirm_data_categories"], ()),
     "approve_renewal": ("records.RenewalLine.batch",),
     "convene_meeting": _MEETING,
+    **dict.fromkeys(["consult_on_point", "edit_party_agent"], ()),
     "distribute_papers": (*_MEETING[:2], "councils.MeetingPaper.meeting"),
     "settle_minutes": (*_MINUTES, *_MEETING[:2], "councils.Outcome.item", "councils.Attendance.meeting"),
     **dict.fromkeys(["publish_minutes", "confirm_publication", "republish_minutes"], _MINUTES),

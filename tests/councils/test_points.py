@@ -23,7 +23,8 @@ from dispatches.models import Dispatch, Way
 from dispatches.services.afterwards import record_sending, revoke_sending
 from history.errors import DomainError
 from history.writing import SYSTEM
-from notices.models import Notice
+from notices import jobs
+from notices.models import Job, Notice
 from organization.models import Role
 from printing import output, sheets
 from records.models import Proposal
@@ -32,11 +33,13 @@ from records.states import Status
 from tests.councils import letters
 from tests.councils.packets import outline_of
 from tests.councils.sittings import adjourned, sitting, told
+from tests.dispatches.desk import browser
 from tests.organization.factories import person
 from tests.printing.papers import pages_of
 from tests.records.factories import accepted_under_the_act, draft, the_record
 from tests.seeds import seed_layouts
 from tests.wards import shared
+from tests.web.test_page_versions import opened, refusal
 from tests.writes import refused, rolled_back
 
 pytestmark = pytest.mark.django_db
@@ -210,6 +213,21 @@ def test_the_letter_follows_its_paper_in_the_packet_and_is_sent_with_it(item):
         record_distribution(packet, distributed_on=day, on=today, actor=SYSTEM)
     dispatch.refresh_from_db()
     assert dispatch.sent_on == today
+
+    revoke_sending(dispatch, reason="誤りのため", on=today, actor=SYSTEM)
+    secretary = browser(person(Role.SECRETARIAT))
+    secretary.post(reverse("distribute_papers", args=[item.meeting_id]), {"note": ""})
+    jobs.run(Job.objects.get().pk)
+    dispatch.refresh_from_db()
+    assert dispatch.sent_on == today
+
+
+def test_an_old_page_does_not_replace_a_colleagues_point(item):
+    secretary = browser(person(Role.SECRETARIAT))
+    url = reverse("consult_on_point", args=[item.pk])
+    version = opened(secretary, url, reverse("view_agenda", args=[item.meeting_id]))
+    asked(item)
+    assert POINT in refusal(secretary, url, {"point": "別の論点"} | version).text
 
 
 def test_only_a_filing_has_a_point_and_none_is_asked_without_one(item):

@@ -37,6 +37,7 @@ from tests.dispatches.desk import TODAY
 from tests.organization.factories import person
 from tests.visiting import Visitor, words_of
 from tests.wards import shared
+from tests.web import test_page_versions as page_versions
 from tests.writes import refused, rolled_back
 
 pytestmark = pytest.mark.django_db
@@ -330,6 +331,10 @@ def test_a_lawyer_gets_the_papers_of_an_appeal_and_they_name_the_appellant(w):
     assert "取消しの訴え" in text(ruling, "appeal")
     assert case.appeals.count() == 1
 
+    office = papers.browser(person(Role.OFFICE))
+    url = reverse("edit_party_agent", args=[case.pk, party.pk])
+    version = page_versions.opened(office, url)
     edit_party_agent(party, agent=Agent(), actor=SYSTEM)
+    page_versions.refusal(office, url, {"agent_name": "別の代理人", "agent_address": "見本町"} | version)
     ruling = again(case).letters.get(pk=ruling.pk)
     assert PERSON["address"] in [change.after for change in changes_of(ruling, letter_words(ruling))]

@@ -170,6 +170,12 @@ class AgendaItem(CountedSaves, OfMeeting, TrackedModel):
         return self.subject == Subject.FREE and self.block.kind == BlockKind.OTHER
 
     @property
+    def needs_paper(self) -> bool:
+        """Whether the packet waits for its paper. A typed report, or one on a 要対応事項, may be oral."""
+        is_typed = self.subject in (Subject.FREE, Subject.FOLLOW_UP)
+        return not is_typed or self.block.kind == BlockKind.CONSULTATION
+
+    @property
     def reports_filing(self) -> bool:
         """Say whether its proposal is reported, as opposed to being put to the council for approval."""
         return bool(self.point) or self.block.kind != BlockKind.CONSULTATION

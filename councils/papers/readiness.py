@@ -212,7 +212,9 @@ def without_paper(parts: Sequence[Part]) -> Iterator[Obstacle]:
             words = f"資料がありません：{item.title}"
             if item.incident_id:
                 words += "（事故の担当者が発出した「審議会への報告」を添付します）"
-            yield Obstacle(words, f"{page}?item={item.pk}", action="add_meeting_paper")
+            elif not item.needs_paper:
+                words += "（口頭のみの場合は不要です）"
+            yield Obstacle(words, f"{page}?item={item.pk}", is_advice=not item.needs_paper, action="add_meeting_paper")
 
 
 def unfinished_papers(papers: Sequence[MeetingPaper]) -> Iterator[Obstacle]:

@@ -72,6 +72,9 @@ def test_a_coming_meeting_is_led_from_its_notice_to_its_packet(secretary):
     assert "次回の日程" in page.text
     assert "未提出" not in page.text
     assert "未入力です：次回の日程" not in page.text
+    report = {"block": "report", "subject": "free", "title": "法改正の動向", "presenter": "情報公開課"}
+    secretary.post(reverse("add_agenda_item", args=[meeting.pk]), report | {"token": uuid.uuid4()})
+    assert "法改正の動向（口頭のみの場合は不要です）" in secretary.get(meeting.get_absolute_url()).text
     packet = shown(secretary, meeting)["packet"].step.button
     assert packet.label == "資料一式を確定"
     secretary.post(packet.url, packet.fields)

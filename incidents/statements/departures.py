@@ -11,6 +11,7 @@ from dispatches import kinds
 from dispatches.services import approvals, issues
 from dispatches.services.rows import describe, of_draft, save
 from history.writing import Actor
+from incidents.cases.services.rows import locked
 from incidents.models import Incident, Statement, StatementKind, StatementStatus
 from incidents.statements import services
 from incidents.statements.checks import known_day, require_same_sections
@@ -24,6 +25,7 @@ def begin_left_report(
     incident: Incident, *, law: str, sent_on: date, means: str, token: UUID, on: date, actor: Actor
 ) -> Statement:
     """Return the 速報's draft, a new one if there is none, as of `sent_on`."""
+    incident = locked(incident, actor, "draft_statement")
     _require_possible(incident, sent_on, on)
     kind = StatementKind.PROMPT
     draft = incident.statements.filter(kind=kind, law=law, status=StatementStatus.DRAFT).order_by("pk").last()

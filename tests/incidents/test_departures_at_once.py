@@ -1,0 +1,22 @@
+"""Several people enter the same report that has already left."""
+
+import uuid
+
+import pytest
+
+from history.writing import SYSTEM
+from incidents.models import Statement
+from incidents.statements.departures import begin_left_report
+from tests.incidents.test_desk import TODAY, leak
+from tests.records.test_at_once import all_at_once
+from tests.seeds import seed_layouts
+
+pytestmark = [pytest.mark.django_db(transaction=True), pytest.mark.only_on("postgresql")]
+
+
+def test_they_get_one_draft():
+    seed_layouts(SYSTEM)
+    incident = leak()
+    given = {"law": "act", "sent_on": TODAY, "means": "form", "on": TODAY, "actor": SYSTEM}
+    results = all_at_once(lambda number: begin_left_report(incident, token=uuid.uuid4(), **given))
+    assert set(results) == {Statement.objects.get()}

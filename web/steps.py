@@ -52,6 +52,7 @@ class Step:
 
     unneeded  this case does not need it
     optional  it may be taken, but never holds up the steps after it
+    is_urgent it is to be taken at once, and has no last day
     is_event  it takes place on the day `due`, also if that is a closed day
     count     counts the days left, where the national closed days do not hold
     body      safe HTML under its title, in place of its button
@@ -74,6 +75,7 @@ class Step:
     paper: Any = None
     count: Callable[[date, date], Countdown] = field(default=Countdown.to, compare=False)
     wait: Wait | None = None
+    is_urgent: bool = False
 
     @property
     def name(self) -> str:

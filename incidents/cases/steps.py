@@ -440,14 +440,14 @@ class Progress:
             "発表すると、概要を公表ページにも掲載します。全文の掲載は、発表後に選択します。",
             StatementKind.PRESS_RELEASE,
         )
-        return replace(release, due=step.due, links=[*release.links, *without_release])
+        return replace(release, is_urgent=step.is_urgent, links=[*release.links, *without_release])
 
     def _publication(self) -> Step:
         incident, title = self.incident, "公表"
         if any(update.is_task for update in public_updates(incident)):
             note = "公表した後に、事故の内容が変わりました。公表ページは、訂正を公表するまで変わりません。"
             button = self._button("公表内容を訂正", "decide_publication")
-            return Step("公表内容の訂正", note=note, links=self._waiver_links, button=button, due=self.duties.day)
+            return Step("公表内容の訂正", note=note, links=self._waiver_links, button=button, is_urgent=True)
         if is_published(incident):
             return self._published(title)
         if incident.held_until:
@@ -459,7 +459,7 @@ class Progress:
         step = Step(
             title,
             optional=not is_due and (bool(duties.open_points) or (self._is_closed and not self._owes_decision)),
-            due=duties.day if is_due else None,
+            is_urgent=is_due,
         )
         decide = self._button("公表方法を決定", "decide_publication")
         if changed := publishing.overtaken(incident, self.policy, self.duties):

@@ -202,7 +202,7 @@ class IncidentDesk(Desk[Statement]):
         return context
 
     def _due_now(self, steps: list[Step]) -> Iterator[tuple[str, Link]]:
-        """List what is overdue, and what is due today and stands below the present step."""
+        """List what is overdue, and what is due today or urgent and stands below the present step."""
         today = self.progress.duties.day
         dated = []
         for position, step in enumerate(steps, start=1):
@@ -214,6 +214,9 @@ class IncidentDesk(Desk[Statement]):
         for day, link in dated:
             if day <= today:
                 yield "期限超過" if day < today else "本日中", link
+        for position, step in enumerate(steps, start=1):
+            if step.is_open and step.is_urgent and step is not current(steps):
+                yield "至急", Link(step.name, f"#steps-{position}")
 
 
 def _sheet(row: Statement) -> str:

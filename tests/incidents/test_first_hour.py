@@ -63,7 +63,7 @@ def test_what_is_due_today_is_the_first_thing_at_the_desk(people):
     shown = opened(people[0], leak())
     first = shown.xpath("//*[@data-due-today][following::*[@class='beside']]")
     (link,) = [one for note in first for one in note.xpath(".//a") if words(one) == "公表"]
-    assert "本日中" in words(link.getparent())
+    assert "至急" in words(link.getparent())
     assert words(shown.get_element_by_id(link.get("href")[1:]).find(".//strong")) == "公表"
 
 

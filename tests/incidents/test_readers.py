@@ -59,9 +59,9 @@ def test_a_form_that_went_missing_on_an_unknown_day_is_told_as_that(people):
 def test_the_letter_says_how_many_received_a_mail_and_asks_them_to_delete_it(people):
     office = people[0]
     incident = leak(channel="")
-    assert "誤って受け取った方の人数です。" in office.get(reverse("word_incident", args=[incident.pk])).text
+    assert "事業者の数は、ここには入力せず" in office.get(reverse("word_incident", args=[incident.pk])).text
     with rolled_back():
-        submit(office, "word_incident", incident, what="一覧", way="mail", whom="事業者", telephone="1", receivers=3)
+        submit(office, "word_incident", incident, what="一覧", way="mail", whom="別の方", telephone="1", receivers=3)
         letter = printed(office, LETTER)
         assert "メールを受信した方は、3名です。" in letter
         assert "削除してください" not in letter  # its readers do not have the mail

@@ -85,7 +85,8 @@ def test_a_head_that_applies_leads_to_every_report_while_another_is_unknown(offi
     sent(incident, StatementKind.PROMPT, today, law="act")
     sent(incident, StatementKind.NOTICE, today)
     assert press(office, incident, "「直ちに公表」に決定").status_code == 303
-    assert listed(office, incident)["公表"].due == today
+    publication = listed(office, incident)["公表"]
+    assert (publication.is_urgent, publication.due) == (True, None)
     assert listed(office, incident)["個人情報保護委員会への確報"].button is None
     assert listed(office, incident)["報告義務の判定"].button
     assert step(office, incident).button.label == "プレスリリースを作成"

@@ -120,11 +120,11 @@ class WordingForm(SummaryForm):
         help_text="です・ます体で入力します。日付と人数は、別に記載されます。本人の事情が分かる語は避けてください。",
     )
     receivers = forms.IntegerField(
-        label="受け取った相手の数",
+        label="受け取った方の人数",
         required=False,
         min_value=1,
         max_value=MOST_PERSONS,
-        help_text="誤って受け取った方の人数です。事業者などで人数が不明の場合は、空欄にします。",
+        help_text="「3名」のように記載します。事業者の数は、ここには入力せず、概要に記載します。",
     )
     # A released POST lacks it, and all its lines were typed for the public.
     offers_lines = forms.CharField(widget=forms.HiddenInput, required=False, initial="1")

@@ -45,7 +45,7 @@ _CASES: dict[str, Callable[[Department, date], Model]] = {
     "audits": cases.finished_audit,
 }
 _DAYS_WITH_CASES = 320  # so that each ends within its year
-_FIRST_SERIAL = 1000  # beyond the demo's own numbers
+FIRST_SERIAL = 1000  # beyond the demo's own numbers
 Originals = dict[str, copies.Original]
 
 
@@ -64,7 +64,7 @@ def add_years(originals: Originals, count: int, volumes: Volumes) -> None:
     years = range(scenario.year - count, scenario.year)
     departments = routines.sections(volumes.self_checks)
     contracts = routines.contracts(volumes.renewals, scenario.year)
-    serial = _FIRST_SERIAL
+    serial = FIRST_SERIAL
     for year in years:
         for kind, number in _cases_of_year(volumes, year).items():
             days = [

@@ -112,7 +112,7 @@ def read_trail() -> Cost:
 
 
 def erase() -> Cost:
-    case = DisclosureRequest.objects.filter(retention_years=cases.KEPT_YEARS, erased_on=None).earliest("pk")
+    case = DisclosureRequest.objects.filter(serial__gte=ageing.FIRST_SERIAL, erased_on=None).earliest("pk")
     day = fiscal_year.first_day(case.fiscal_year + cases.KEPT_YEARS + 1)
     return cost_of(partial(erase_request, case, on=day, actor=SYSTEM))
 

@@ -46,13 +46,13 @@ _SHARED = {
 }
 _OF_THE_FORM = {"partner": "委託先", "actor_note": "発生元の補足", "finder": "発見者", "media": "媒体"}
 _CONTACT = {"telephone": "問合せ先の電話番号", "contact": "問合せ先"}
-_OF_A_RELEASE = {"content": "概要", "figures": "件数・人数", **_SHARED, **_CONTACT}
+_OF_A_RELEASE = {"content": "概要", "figures": "件数・人数", **_SHARED, **_CONTACT, "recovery_note": "回収・削除の経過"}
 # By audience, the names and labels of the facts that are compared.
 LABELS: dict[str, Mapping[str, str]] = {
     Audience.STATE: {"summary": "概要", "figures": "件数・人数", **_SHARED, **_OF_THE_FORM},
     Audience.PERSONS: {"content": "概要", **_SHARED, **_CONTACT},
     Audience.PRESS: _OF_A_RELEASE,
-    POSTING: {**_OF_A_RELEASE, "recovery_note": "回収・削除の経過"},
+    POSTING: _OF_A_RELEASE,
     PUBLIC: corrections.LABELS,
 }
 _RISKS = ("has_special_care", "risks_property", "is_wrongful")
@@ -201,6 +201,8 @@ def _is_untrue(name: str, then: Account, now: Account, audience: str) -> bool:
         return True
     if name == "damage":
         return (before, after) != (SecondaryDamage.FEARED, SecondaryDamage.NONE)
+    if name == "recovery_note":
+        return False
     if name == "recovery":
         return (before, after) not in _PROGRESS
     return bool(letters(before) != letters(after))  # a presumed cause that is confirmed has the same words

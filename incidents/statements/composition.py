@@ -338,6 +338,8 @@ def _person_response(facts: Facts, spec: Spec, wording: Wording) -> str:
     if incident.notice_exemption == NoticeExemption.DIFFICULT or (incident.notice_exemption and facts.law == Law.ACT):
         number = f"{incident.exempt_persons:,}名：" if incident.exempt_persons else ""
         lines += [number + _exemption(facts), incident.substitute_measure]
+        if facts.is_substitute_done and facts.has_particulars:
+            lines[-1] += DONE
     return "\n".join(filter(None, lines))
 
 

@@ -47,6 +47,7 @@ class Facts:
     law: str = ""
     details: Mapping[str, str] = field(default_factory=dict)
     done_measures: Sequence[str] = ()
+    is_substitute_done: bool = False  # the measure that takes the place of a notice
     counts: Sequence[Quantity] = ()  # the affected figures
     kind: str = ""
     has_particulars: bool = False  # as the paper has
@@ -81,7 +82,9 @@ def facts_of(incident: Incident, day: date) -> Facts:
     persons = persons_of(quantities)
     figures = {counted: count_words(row for row in quantities if row.counted == counted) for counted in Counted.values}
     releases = statements_about(incident).as_of(day).filter(kind=StatementKind.PRESS_RELEASE)
-    measures = list(incident.measures.in_use())
+    standing = list(incident.measures.filter(is_removed=False))
+    measures = [one for one in standing if not one.is_substitute]
+    done = [one for one in standing if one.done_on and one.done_on <= day]
     return Facts(
         incident=incident,
         day=day,
@@ -89,7 +92,8 @@ def facts_of(incident: Incident, day: date) -> Facts:
         figures=figures,
         counts=[quantity for quantity in quantities if quantity.counted == Counted.AFFECTED],
         measures=[one.text for one in measures],
-        done_measures=[one.text for one in measures if one.done_on and one.done_on <= day],
+        done_measures=[one.text for one in done if not one.is_substitute],
+        is_substitute_done=any(one.is_substitute for one in done),
         tellings=[one for one in incident.tellings.as_of(day) if not _is_by_paper(one, day)],
         departments=[name for share in shares for name in _names(share, day)],
         heads=found_heads(incident),

@@ -317,3 +317,12 @@ def test_a_telephone_number_that_a_correction_changes_is_the_cases_from_then_on(
     assert "問合せ先の記載を改めました。" in texts(issued(correction, TODAY))["changes"]
     assert texts(drafted(Incident.objects.get(), LETTER, day=TODAY))["contact"] == "電話　5678"
     assert owed() == []
+
+
+def test_a_sequel_names_the_progress_of_the_recovery_although_none_was_owed(people):
+    incident = leak(**FACTS | {"recovery_note": "20通を回収しました。"})
+    issued(complete(drafted(incident, RELEASE, day=TODAY)), TODAY)
+    Incident.objects.get().store_as(SYSTEM, action="edit_incident", recovery_note="95通を回収しました。")
+    assert owed() == []
+    sequel = drafted(Incident.objects.get(), RELEASE, day=TODAY)
+    assert "回収・削除の経過の記載を改めました。" in texts(sequel)["changes"]

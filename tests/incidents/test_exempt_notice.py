@@ -1,6 +1,6 @@
 """本人に通知しない場合: the ground with its measure, taken back as it was given."""
 
-from datetime import date
+from datetime import date, timedelta
 from functools import partial
 
 import pytest
@@ -13,12 +13,14 @@ from incidents.cases.services.reporting import cancel_incident
 from incidents.cases.steps import tab_url
 from incidents.duties.services.duties import NoticeNotOwed, exempt_notice
 from incidents.duties.standing import duties_of
-from incidents.models import Incident, NoticeExemption
+from incidents.models import Incident, NoticeExemption, StatementKind
 from organization.models import Role
 from organization.rules import NotPermitted
 from tests.incidents.factories import answered, known, sent
 from tests.incidents.pages import boxes, signed_in
+from tests.incidents.test_statements import drafted, texts
 from tests.organization.factories import person
+from tests.seeds import seed_layouts
 from tests.wards import shared
 
 pytestmark = pytest.mark.django_db
@@ -110,3 +112,12 @@ def test_a_measure_that_is_done_already_is_nobodys_task(incident, office):
     assert office.post(url(incident), given | {"done_on": str(DAY)}).status_code == 303
     assert incident.measures.get().done_on == DAY
     assert not incident.measures.promised().exists()
+
+
+def test_a_report_says_that_the_measure_is_done_from_that_day_on(incident):
+    seed_layouts(SYSTEM)
+    done_on = DAY + timedelta(days=1)
+    incident = exempted(incident, on=done_on, done_on=done_on)
+    reports = [drafted(incident, StatementKind.FINAL, "act", day) for day in (DAY, done_on)]
+    lines = [texts(report)["person_response"].splitlines()[-1] for report in reports]
+    assert lines == ["ホームページで公表", "ホームページで公表（実施済み）"]

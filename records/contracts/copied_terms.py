@@ -16,6 +16,7 @@ def copied_term_remarks(record: RecordVersion) -> Iterator[str]:
         return
     if record.contract_renewal != Renewal.AUTOMATIC:
         yield from _last_day(record)
+        yield from _cut_short(record)
         yield from _of_former_contract(record)
         yield from _consents(record)
 
@@ -29,6 +30,19 @@ def _last_day(record: OutsourcingVersion) -> Iterator[str]:
         yield (
             f"委託期間が変わりましたが、契約期間の末日は{format_date(last_day)}のままです。"
             "契約も変更する場合は、契約期間を修正してください。"
+        )
+
+
+def _cut_short(record: OutsourcingVersion) -> Iterator[str]:
+    last_day = record.contract_to.end
+    former = cast(OutsourcingVersion, record.replaces)
+    if record.valid_from or last_day is None or record.contract_renewal != Renewal.NONE:
+        return
+    is_changed = last_day != former.contract_to.end or former.contract_renewal != Renewal.NONE
+    if is_changed and last_day < (record.period_to.end or date.max):
+        yield (
+            f"契約は{format_date(last_day)}に終わりますが、委託はその後も続く記載です。"
+            "委託も終わる場合は、委託期間の末日を修正してください。"
         )
 
 

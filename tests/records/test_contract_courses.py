@@ -129,6 +129,14 @@ def test_a_new_contract_that_is_filed_as_a_change_is_told_of_the_old_number(ward
     assert remarks(made.edited(sheet, contract_number="新第1号")) == []
 
 
+def test_a_contract_that_is_cut_short_asks_whether_the_outsourcing_ends_too(ward):
+    sheet = change(ward, contract_to="令和8年9月30日", contract_renewal="none", subcontracts=[])
+    (remark,) = remarks(sheet)
+    assert "令和8年9月30日に終わりますが" in remark
+    assert field_of_problem(sheet, remark) == "period_to"
+    assert remarks(made.edited(sheet, period_to="令和8年9月30日")) == []
+
+
 @pytest.mark.both_engines
 def test_a_replaced_subcontractor_keeps_its_past_and_owes_its_disposal(ward):
     sheet = accept(change(ward, MARCH, subcontracts=[SECOND_SUBCONTRACT]).proposal)

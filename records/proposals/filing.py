@@ -61,7 +61,7 @@ class Filing:
 def filing(proposal: Proposal, records: Iterable[RecordVersion], *, day: date) -> Filing:
     """The 起案 of a file with these sheets, as the file stands; `day`: whose rules a draft follows."""
     records = list(records)
-    reason = proposal.filing_reason.strip().splitlines() or _purposes(records) or [EMPTY]
+    reason = proposal.filing_reason.strip().splitlines() or _reasons(records) or [EMPTY]
     if proposal.late_reason.strip():
         reason.append(f"事後届出の理由：{' '.join(proposal.late_reason.split())}")
     parts = [
@@ -89,11 +89,15 @@ def _head(proposal: Proposal) -> list[str]:
     ]
 
 
-def _purposes(records: Iterable[RecordVersion]) -> list[str]:
-    """Return each new sheet's purpose once. A purpose does not say why a record changes or ends."""
-    new_sheets = [record for record in records if not (record.is_change or record.is_end)]
-    purposes = dict.fromkeys(record.purpose.strip() for record in new_sheets)
-    return [line for purpose in purposes for line in purpose.splitlines()]
+def _reasons(records: Iterable[RecordVersion]) -> list[str]:
+    """Return each new sheet's purpose and each end's reason once. A purpose does not say why a record changes."""
+    texts = []
+    for record in records:
+        if record.is_end:
+            texts.append(record.end_reason.strip())
+        elif not record.is_change:
+            texts.append(record.purpose.strip())
+    return [line for text in dict.fromkeys(texts) for line in text.splitlines()]
 
 
 def _grounds(records: Iterable[RecordVersion]) -> Iterator[str]:
@@ -114,7 +118,10 @@ def _sheets(records: Iterable[RecordVersion]) -> Iterator[str]:
     for number, record in enumerate(records, start=1):
         business = f"（{record.activity_number}）" if record.activity_number else ""
         yield f"({number}) {record._meta.verbose_name}　{record}{business}"
-        yield from (f"　　{label}：{text}" for label, text in facts(record) if text)
+        lines = [("件名", getattr(record, "subject", ""))]
+        if record.is_end:
+            lines.append(("相手方", getattr(record, "partner_name", "")))
+        yield from (f"　　{label}：{text}" for label, text in [*lines, *facts(record)] if text)
 
 
 def _routes(records: Iterable[RecordVersion], proposal: Proposal, day: date) -> Iterator[str]:

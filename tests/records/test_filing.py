@@ -16,7 +16,7 @@ from records.models import Proposal, RetentionPeriod
 from records.proposals.filing import filing
 from records.proposals.services.documents import add_retention, number_proposal
 from records.proposals.services.drafting import edit_proposal
-from records.sheets.kinds import LINKAGE, OUT_OF_PURPOSE
+from records.sheets.kinds import LINKAGE, OUT_OF_PURPOSE, OUTSOURCING
 from tests.organization.factories import person
 from tests.records.cast import all_but, somebody
 from tests.records.factories import (
@@ -140,6 +140,16 @@ def test_without_a_reason_the_text_gives_the_purpose_of_new_sheets_once():
     assert [line[:7] for line in parts["４　手続区分"]] == ["(1)(2) "]
     records[1].replaces = records[0]
     assert dict(filing(proposal, records[1:], day=DAY).parts)["１　理由"] == ["（未記入）"]
+
+
+def test_the_end_of_a_contract_names_the_contract_and_gives_its_reason():
+    proposal = draft(OUTSOURCING, subject="封入委託", partner_name="見本印刷")
+    (record,) = proposal.records()
+    record.ends_on = DAY
+    record.end_reason = "直営に戻すため"
+    parts = dict(filing(proposal, [record], day=DAY).parts)
+    assert parts["１　理由"] == ["直営に戻すため"]
+    assert parts["３　記録票"][1:3] == ["　　件名：封入委託", "　　相手方：見本印刷"]
 
 
 def test_page_text_file_and_word_say_the_same_to_whoever_sees_the_file(client, files):

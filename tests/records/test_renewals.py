@@ -322,6 +322,17 @@ def test_the_pages_ask_as_much_for_many_contracts_as_for_few(client, ward):
     assert queries() == few
 
 
+def test_an_approved_table_does_not_say_what_is_missing_now(client, ward):
+    client.force_login(ward.clerk)
+    client.post(TABLE, table_of(client) | {"then": ""})
+    batch = RenewalBatch.objects.get()
+    assert "契約番号は未入力" in client.get(batch.get_absolute_url()).text
+    renewals.submit_renewal(batch, actor=ward.head)
+    page = client.get(batch.get_absolute_url()).text
+    assert "新しい契約（承認時）" in page
+    assert "契約番号は未入力" not in page
+
+
 def test_a_draft_without_a_contract_left_is_a_task_until_it_is_withdrawn(ward, client):
     def empty():
         return [task.step_url for group in groups(ward.clerk) if group.code == "empty_renewals" for task in group.rows]

@@ -112,11 +112,11 @@ def exported(visitor, url, kind):
 
 
 def as_released(table):
-    """Return the page's table with the headings that files have always had, and the day after each last day."""
+    """Return the page's table as files have always had it: their headings, the day after a last day, a bare period."""
     headings, *lines = table
     released = [[(RELEASED | DAYS_AFTER).get(heading, heading) for heading in headings]]
     for line in lines:
-        cells = zip(headings, line, strict=True)
+        cells = zip(headings, [text.removesuffix("（変更後）") for text in line], strict=True)
         released.append([day_after(text) if text and heading in DAYS_AFTER else text for heading, text in cells])
     return released
 

@@ -1,6 +1,7 @@
 """公開した会議要録のページ: the published minutes for everybody, without what was said behind closed doors."""
 
-from typing import Any
+from datetime import date
+from typing import Any, cast
 from uuid import UUID
 
 from django.db.models import OuterRef, QuerySet, Subquery
@@ -14,6 +15,7 @@ from councils.minutes import editions
 from councils.minutes import sheets as sheet
 from councils.models import CorrectionStatus, Minutes, MinutesCorrection
 from printing import caching, imprint, output, pdf, sheets
+from public.entries import Event, Ref
 from public.framing import EXPORTED, for_everybody, inline_pdf, listed, show, today
 
 NEWEST_OPINIONS = 10
@@ -24,6 +26,22 @@ def published_minutes() -> QuerySet[Minutes]:
     corrections = MinutesCorrection.objects.filter(minutes=OuterRef("pk"), status=CorrectionStatus.PUBLISHED)
     rows = editions.online().annotate(corrected_on=Subquery(corrections.order_by("-pk").values("corrected_on")[:1]))
     return rows.select_related("meeting__body", "meeting__term").order_by("-meeting__held_on", "-pk")
+
+
+class _MinutesRef(Ref):
+    @property
+    def url(self) -> str:
+        return reverse("public_minutes", args=[self.key])
+
+
+def newest(limit: int) -> list[Event]:
+    """Return the latest publications, for 新着情報."""
+    rows = published_minutes().exclude(published_on=None).order_by("-published_on", "-pk")[:limit]
+    events = []
+    for row in editions.as_published(rows):
+        ref = _MinutesRef("minutes", row.meeting.token, row.title)
+        events.append(Event(cast(date, row.published_on), "公開", ref, "審議会の会議要録"))
+    return events
 
 
 @for_everybody

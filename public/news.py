@@ -11,7 +11,7 @@ from django.db.models import Exists, F, OuterRef, Q
 
 from file_register.models import PublicEntry
 from history.memo import Memo
-from public import activities, assessments, files, incidents, opinions
+from public import activities, assessments, councils, files, incidents, opinions
 from public.entries import CHANGES, Event
 from public.setting import Setting
 from public.site.catalog import memo_key
@@ -42,6 +42,7 @@ def lines(setting: Setting, limit: int) -> list[Line]:
 
 def _lines(setting: Setting, limit: int) -> list[Line]:
     events = [*incidents.newest(setting, limit)]
+    events += councils.newest(limit)
     if setting.has_opinions:
         events += opinions.newest(limit)
     if setting.has_assessments:

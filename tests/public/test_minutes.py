@@ -56,8 +56,10 @@ def test_nothing_is_read_before_it_is_published(client, meeting):
     minutes = settled(meeting)
     assert client.get(address(minutes)).status_code == 404
     assert minutes.title not in client.get(reverse("public_minutes_list")).content.decode()
+    assert address(minutes) not in client.get(reverse("public_front")).text
     publish_minutes(minutes, actor=SYSTEM)
     assert "住所の話です。" in client.get(address(minutes)).content.decode()
+    assert address(minutes) in client.get(reverse("public_front")).text
 
 
 def test_what_was_said_behind_closed_doors_is_not_published(client, meeting):

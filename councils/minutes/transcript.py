@@ -1,5 +1,6 @@
 """A pasted transcript (反訳) as utterances. Every uncertain reading is noted at its utterance, or refused."""
 
+import math
 import re
 from collections.abc import Sequence
 from dataclasses import dataclass, field
@@ -76,11 +77,12 @@ def read_transcript(text: str, meeting: Meeting, lines: Sequence[Line]) -> Trans
     if lost := [line for line in source.lines if line[0] not in placed]:
         raise UnassignedTextError(lost)
     found, renamed = Transcript(), {}
+    closing_line = _closing_line(read)
     for one, subject in zip(said, _subjects(said, items), strict=True):
         speaker = one.speaker
         if speakers.names_a_member(speaker):
             speaker = renamed[one.speaker] = role[0] if (role := re.search(MEMBER_ROLES, speaker)) else "委員"
-        item = lines[subject.place].item if subject else None
+        item = lines[subject.place].item if subject and one.line < closing_line else None
         found.speeches.append(Speech(speaker, one.text, item, _remark(one, doubts)))
     if any(speech.item for speech in found.speeches):
         for speech in takewhile(lambda speech: speech.item is None, found.speeches):
@@ -90,6 +92,14 @@ def read_transcript(text: str, meeting: Meeting, lines: Sequence[Line]) -> Trans
     if headings:
         found.notes.append(f"見出しの行は、発言に含めていません（{'、'.join(headings.values())}）。")
     return found
+
+
+def _closing_line(lines: Sequence[TextLine]) -> float:
+    """Return the number of the last heading if that is 閉会, after which nothing belongs to an item."""
+    headings = [line for line in lines if line.role in (Role.ITEM, Role.HEADING)]
+    if headings and headings[-1].role == Role.HEADING and "閉会" in headings[-1].text:
+        return headings[-1].number
+    return math.inf
 
 
 def _as_read(place: int, line: Line) -> Item:

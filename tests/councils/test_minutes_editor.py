@@ -86,6 +86,13 @@ def test_a_transcript_is_sorted_under_its_items_once_and_doubts_hold_back_the_re
     assert (minutes.status, "保存のみ行いました" in page) == ("draft", True)
 
 
+def test_what_follows_the_heading_of_the_close_belongs_to_no_item(client, minutes):
+    transcript = "監査について\r\n（事務局）報告します。\r\n閉会\r\n（会長）以上で終わります。"
+    save(client, minutes, opened(client, minutes) | {"transcript": transcript})
+    rows = minutes.utterances.filter(is_removed=False, kind="")
+    assert [(row.speaker, str(row.item or "")[:2]) for row in rows] == [("事務局", "監査"), ("会長", "")]
+
+
 def test_text_without_a_speaker_and_a_members_name_are_refused_and_nothing_is_saved(client, minutes):
     first = spoken(minutes)[0]
     given = opened(client, minutes) | {"place": "庁議室"}

@@ -84,6 +84,7 @@ class SettleMinutesForm(SpeakerFieldsForm):
                     del self.fields["attending"]
         if needs_reason(minutes) or "reason" in self.data:
             self.fields["reason"] = text_box("このまま確定する理由", required=False)
+            self.needed |= {"reason"}
 
     def clean(self) -> dict[str, Any]:
         self.clean_speakers("titles")

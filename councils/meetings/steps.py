@@ -162,12 +162,22 @@ class MeetingSteps:
         return paper_step(Step(title), dispatch.stage, dispatch.pk, verb=verb, **shown)
 
     @cached_property
+    def distributions(self) -> list[Distribution]:
+        """Packets and single papers, the newest first."""
+        return list(self.meeting.distributions.select_related("paper"))
+
+    @property
     def packet(self) -> Distribution | None:
         """The last whole packet that was made."""
-        packet = self.meeting.distributions.filter(paper=None).first()
-        if packet is not None:
-            packet.meeting = self.meeting
-        return packet
+        return next((made for made in self.distributions if made.paper is None), None)
+
+    def _later_papers(self, packet: Distribution) -> list[Link]:
+        """Return the papers that were handed out after the packet, which may replace some of its pages."""
+        links = []
+        for made in reversed(self.distributions):
+            if made.paper and made.pk > packet.pk:
+                links.append(Link(f"後から配布した{made.paper.label}", reverse("download_file", args=[made.file_id])))
+        return links
 
     @cached_property
     def packet_obstacles(self) -> list[Obstacle]:
@@ -180,9 +190,10 @@ class MeetingSteps:
         pdf = reverse("download_file", args=[made.file_id])
         if self.outdated or is_outdated(made):
             card = self._packet_to_make("資料一式を再作成", "")
-            step = replace(card.step, note=OUTDATED + card.step.note, links=[Link("変更前のPDF", pdf)])
+            links = [Link("変更前のPDF", pdf), *self._later_papers(made)]
+            step = replace(card.step, note=OUTDATED + card.step.note, links=links)
             return replace(card, step=step)
-        step = Step(_PACKET, links=[Link(f"資料一式のPDF（{made.pages}ページ）", pdf)])
+        step = Step(_PACKET, links=[Link(f"資料一式のPDF（{made.pages}ページ）", pdf), *self._later_papers(made)])
         if made.distributed_on:
             step = replace(step, done=True, note=f"{format_date(made.distributed_on)}送付")
             return Card(step, stages(_PACKET_STAGES, ""))

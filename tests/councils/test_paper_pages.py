@@ -20,7 +20,7 @@ from audits.models import AuditPaper
 from councils.agenda import matters
 from councils.models import Distribution, MeetingAttachment, MeetingPaper
 from councils.papers.packet import print_packet
-from councils.papers.services import add_paper, attach
+from councils.papers.services import add_paper, attach, distribute
 from files.gate.services import inspect_file
 from files.models import StoredFile
 from files.services import content_of, store
@@ -37,6 +37,7 @@ from tests.organization.factories import person
 from tests.printing.papers import pages_of
 from tests.seeds import seed_layouts
 from tests.wards import shared
+from tests.writes import rolled_back
 
 pytestmark = pytest.mark.django_db
 
@@ -166,6 +167,10 @@ def test_what_was_distributed_stays_when_the_paper_changes(secretary, meeting):
     row = Distribution.objects.get()
     sent = content_of(row.file)
     assert (row.pages, row.note, "はじめの本文" in "".join(pages_of(sent))) == (2, "事前送付", True)
+    with rolled_back():
+        later = distribute(meeting, sent, paper=paper, actor=SYSTEM)
+        links = secretary.get(page("view_agenda", meeting)).context["packet"].step.links
+        assert [link.url for link in links] == [reverse("download_file", args=[one.file_id]) for one in (row, later)]
     form = secretary.get(page("edit_meeting_paper", paper)).context["form"]
     given = {name: form[name].value() or "" for name in form.fields} | {"lock": paper.lock, "text": "直した本文"}
     assert secretary.post(page("edit_meeting_paper", paper), given).status_code == 303

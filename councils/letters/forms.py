@@ -15,9 +15,9 @@ from web.forms import LockedForm, StepForm, day_box, text_box
 
 
 def day_note(letter: CouncilLetter) -> str:
-    """Say beforehand what `confirm_opinion` does to a typed date."""
+    """Say beforehand that neither a typed date nor the day of the confirmation is printed."""
     if letter.is_opinion and not letter.upload_id and not letter.confirmed_on:
-        return "書類の日付が会長の確認した日より前のときは、確認した日に改めます。"
+        return "答申書の日付は、発出した日になります。"
     return ""
 
 

@@ -124,7 +124,7 @@ class WordingForm(SummaryForm):
         required=False,
         min_value=1,
         max_value=MOST_PERSONS,
-        help_text="「3名」のように記載します。事業者の数は、ここには入力せず、概要に記載します。",
+        help_text="誤って受け取った人の数です。事業者の数は、ここには入力せず、概要に記載します。",
     )
     # A released POST lacks it, and all its lines were typed for the public.
     offers_lines = forms.CharField(widget=forms.HiddenInput, required=False, initial="1")

@@ -9,9 +9,11 @@ from collections.abc import Callable, Generator, Iterator
 from contextlib import suppress
 from multiprocessing.connection import Connection
 from multiprocessing.process import BaseProcess
+from pathlib import Path
 from typing import TypeVar
 
 _MEMORY = 3 * 1024**3  # far more than an honest file needs
+_INHERITED = 1024**3  # the part of it that is allowed for what the forked process starts with
 Answer = TypeVar("Answer")
 Report = Callable[[int, int], None]
 
@@ -94,5 +96,12 @@ def _limit(seconds: int, niceness: int) -> None:
     os.setpgid(0, 0)
     os.nice(niceness)
     # A program that it calls inherits both: left alone, it still comes to an end.
-    resource.setrlimit(resource.RLIMIT_AS, (_MEMORY, _MEMORY))
+    memory = _MEMORY + max(0, _address_space() - _INHERITED)
+    resource.setrlimit(resource.RLIMIT_AS, (memory, memory))
     resource.setrlimit(resource.RLIMIT_CPU, (seconds, seconds))
+
+
+def _address_space() -> int:
+    """Return its present size. A parent with many threads has reserved gigabytes that it does not use."""
+    pages = Path("/proc/self/statm").read_text().split()[0]
+    return int(pages) * resource.getpagesize()

@@ -1,0 +1,21 @@
+"""The process that reads a stranger's file has its memory, however large the process that starts it has grown."""
+
+import mmap
+
+from files.redaction.apart import apart
+
+GIGABYTE = 1024**3
+
+
+def can_reserve(size):
+    try:
+        mmap.mmap(-1, size, flags=mmap.MAP_PRIVATE | mmap.MAP_ANONYMOUS, prot=mmap.PROT_READ).close()
+    except OSError:
+        return False
+    return True
+
+
+def test_a_large_parent_leaves_it_room_and_the_limit_still_holds():
+    with mmap.mmap(-1, 3 * GIGABYTE, flags=mmap.MAP_PRIVATE | mmap.MAP_ANONYMOUS, prot=mmap.PROT_READ):
+        answers = apart(lambda report: [can_reserve(size * GIGABYTE) for size in (1, 3)], seconds=20)
+    assert answers == [True, False]

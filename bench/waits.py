@@ -137,7 +137,9 @@ def _add_expired_requests(count: int) -> None:
     outcomes = write_samples(samples, NOTE)
     for outcome in outcomes:
         outcome.notified_on = day
+        outcome.case.retention_years = 1
     save_all_as(outcomes, SYSTEM, action=rows.ACTION)
+    save_all_as([outcome.case for outcome in outcomes], SYSTEM, action=rows.ACTION)
 
 
 def _start_disposal(ward: rows.BenchWard) -> Job:

@@ -73,8 +73,9 @@ class Official(FastHttpUser):
         form = form_with("password", self.page_of(self.client.get("/login/", name="ログインの画面")))
         home = self.send("ログイン", form, username=username(self.number), password=PASSWORD)
         assert home.xpath(LEAVING), "ログインできません"
-        offered = self.open("一覧：外部委託", "/outsourcings/").xpath("//nav//a/@href")  # the menu and its tabs
-        self.lists = [address for address in LISTS if address in offered]
+        offered = self.open("一覧：外部委託", "/outsourcings/").xpath("//nav//a/@href")
+        # An administrator may open that list, although their menu has none of these.
+        self.lists = [address for address in LISTS if address in offered] or ["/outsourcings/"]
         self.starts = home.xpath("//main//a[contains(@href, 'kind=linkage')]/@href")
         self.decides = self.number % 20 == 0  # the office
         self.draft = self.saved = ""

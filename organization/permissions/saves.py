@@ -11,7 +11,7 @@ _OTHERS = {
     *("answer_activity", "answer_personal_file", "answer_questions", "answer_audit", "answer_self_check"),
     *("answer_spread", "enter_spread_answer", "answer_survey", "word_incident", "save_minutes", "plan_safeguards"),
     *("answer_duties", "decide_publication", "number_proposal", "record_replies", "record_approval"),
-    *("end_assessed_work", "assign_turn", "choose_mail", "choose_modules", "answer_cell"),
+    *("end_assessed_work", "assign_turn", "choose_mail", "choose_modules", "answer_cell", "record_distribution"),
 }
 _ACTS = {"edit_yearly_table"}  # it confirms the table against the incidents of that moment
 

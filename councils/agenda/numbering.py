@@ -5,10 +5,12 @@ from datetime import date
 from django.db.models import Max
 
 from common import fiscal_year
+from common.repeated_reads import read_once
 from councils.meetings.errors import NoBodyRule, TermNeeded
 from councils.models import Body, BodyRule, Consultation, Meeting, MeetingStatus, Restart, Term
 
 
+@read_once
 def rule_of(body: Body, day: date) -> BodyRule:
     """審議体の定め in force on `day`; raises NoBodyRule."""
     rule = body.rules.as_of(day).first()

@@ -5,9 +5,10 @@ from datetime import date
 from django.db.models import Q
 from django.utils import timezone
 
+from common.repeated_reads import read_once
 from common.wareki import format_date
 from councils.letters import queries
-from councils.models import AgendaItem, Body, CouncilLetter, LetterKind, Office, OfficeHolding, Outcome
+from councils.models import AgendaItem, Body, Consultation, CouncilLetter, LetterKind, Office, OfficeHolding, Outcome
 from dispatches.models import Dispatch
 from history.facts import Fact, Snapshot
 from incidents.statements.merging import merged
@@ -48,6 +49,7 @@ def proposed_organ(item: AgendaItem) -> Department | None:
     return None if organ_name(organ) == organ_name() else organ
 
 
+@read_once
 def chair_of(body: Body, day: date) -> str:
     """Return the title alone where the roster names no 会長."""
     holdings = OfficeHolding.objects.as_of(day).filter(office=Office.CHAIR, appointment__member__body=body)
@@ -60,8 +62,13 @@ def chair_of(body: Body, day: date) -> str:
 
 def source_item(letter: CouncilLetter) -> AgendaItem | None:
     """Return the item that the letter would be drafted from now."""
-    items = queries.items_of(letter.consultation)
-    if letter.is_opinion:
+    return _last_item(letter.consultation, is_decided=letter.is_opinion)
+
+
+@read_once
+def _last_item(consultation: Consultation, *, is_decided: bool) -> AgendaItem | None:
+    items = queries.items_of(consultation)
+    if is_decided:
         items = items.filter(pk__in=queries.decisions().values("item"))
     return items.last()
 

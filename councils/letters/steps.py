@@ -17,7 +17,7 @@ from history.facts import REFRESH, summary
 from web.steps import Button, Link, Step
 
 
-def letter_steps(letter: CouncilLetter) -> list[Step]:
+def letter_steps(letter: CouncilLetter, *, with_publication: bool = True) -> list[Step]:
     """Return the steps as the secretariat sees them. A letter that no longer counts has none."""
     if letter.stage in (Status.DROPPED, Status.REPLACED, Status.CANCELLED):
         return []
@@ -25,7 +25,7 @@ def letter_steps(letter: CouncilLetter) -> list[Step]:
     if letter.is_opinion:
         steps.append(_confirmation(letter, is_next=steps[0].done))
     steps.append(_issue(letter, is_next=all(step.done for step in steps)))
-    if letter.is_opinion:
+    if letter.is_opinion and with_publication:
         steps.append(_publication(letter))
     return steps
 

@@ -66,7 +66,7 @@ def _first_step(meeting: Meeting, line: Line, kind: LetterKind, today: date) -> 
 
 
 def _begun(letter: CouncilLetter, page: str) -> LetterCell:
-    steps = letter_steps(letter)
+    steps = letter_steps(letter, with_publication=letter.stage == Status.SENT)
     step = current(steps)
     if steps and steps[0].is_open and (step is None or not letter.is_draft):
         button = Button("内容を確認", letter.get_absolute_url())

@@ -4,6 +4,7 @@ from datetime import time
 
 from django.utils import timezone
 
+from common.repeated_reads import read_once
 from councils.agenda.numbering import rule_of
 from councils.meetings.errors import NoBodyRule
 from councils.models import Attendance, Meeting, MeetingStatus, Quorum
@@ -29,6 +30,7 @@ def quorum_needed(meeting: Meeting) -> int | None:
     return needed_of(rule_of(meeting.body, meeting.held_on).quorum, members)
 
 
+@read_once
 def quorum_shown(meeting: Meeting) -> tuple[int | None, str]:
     """定足数 for a page: the number, and the words for it; also where no rule is in force (any more) on the day."""
     members = meeting.attendances.seated().count()
@@ -80,6 +82,7 @@ def counts_since(meeting: Meeting, since: time | None) -> set[int]:
     return {members_present(meeting, since), *later}
 
 
+@read_once
 def _attendances(meeting: Meeting) -> list[Attendance]:
     return list(meeting.attendances.filter(came=True).prefetch_related("presences"))
 

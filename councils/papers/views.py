@@ -11,6 +11,7 @@ from django.urls import reverse
 from django.utils import timezone
 from django.views.decorators.http import require_GET
 
+from common.repeated_reads import shares_reads
 from common.text import row_number
 from common.views import go_to
 from councils.agenda.agenda import read
@@ -46,6 +47,7 @@ _PAPERS = MeetingPaper.objects.filter(is_removed=False).select_related(
 
 
 @require_GET
+@shares_reads
 def meeting_papers(request: SignedInRequest, pk: int) -> HttpResponse:
     """The papers stand beside their items, in the view 準備."""
     return preparation_page(request, find_meeting(request, "meeting_papers", pk))

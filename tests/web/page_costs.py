@@ -13,6 +13,7 @@ MOST_KILOBYTES = 60  # so that no count is met by packing queries into one
 _COUNTS = "counts every register for the year"
 _HANGS = "asks every register what hangs on the activity"
 _COMPARES = "composes the draft from the present facts, to show what has changed"
+_OFFERS = "shows agenda, papers, letters and notice, and asks every register what waits for the agenda"
 # By route: the most queries that it takes on the demo, and why.
 MORE_QUERIES = {
     "commission_answers": (42, _COUNTS),
@@ -23,6 +24,10 @@ MORE_QUERIES = {
     "undo_activity_transfer": (47, _HANGS),
     "complete_statement": (48, _COMPARES),
     "view_disclosurerequest": (46, "reads each kind of row of the request, and composes the next letter"),
+    "view_meeting": (52, _COMPARES),
+    "meeting_results": (52, _COMPARES),
+    "meeting_papers": (41, _OFFERS),
+    "meeting_attendance": (45, _OFFERS),
     "strike_out_request": (65, "reads each kind of row that goes with the request"),
 }
 # By route: the most kilobytes of SQL that it sends on the demo, and why.
@@ -40,6 +45,12 @@ MORE_KILOBYTES = {
     "answer_audit": (85, _PRECHECKS),
     "answer_self_check": (100, _PRECHECKS),
     "view_selfcheck": (85, _PRECHECKS),
+    "view_meeting": (80, _COMPARES),
+    "meeting_results": (80, _COMPARES),
+    "view_agenda": (75, _OFFERS),
+    "meeting_papers": (75, _OFFERS),
+    "meeting_attendance": (85, _OFFERS),
+    "record_replies": (70, _OFFERS),
     "view_disclosurerequest": (65, "reads each kind of row of the request, and composes the next letter"),
 }
 # The tables of logged looks, and the trail that signs them.

@@ -7,7 +7,9 @@ from django.contrib import messages
 from django.http import HttpResponse
 from django.urls import reverse
 from django.utils import timezone
+from django.utils.decorators import method_decorator
 
+from common.repeated_reads import shares_reads
 from councils.meetings.chairs import chair_context
 from councils.meetings.forms.meetings import AttendanceForm, ChairForm
 from councils.meetings.forms.replies import RepliesForm
@@ -29,6 +31,7 @@ from web.editing import ActionView
 SECTION = "meeting_attendance"
 
 
+@shares_reads
 def meeting_attendance(request: SignedInRequest, pk: int) -> HttpResponse:
     meeting = find_meeting(request, SECTION, pk)
     if meeting.is_written:
@@ -111,6 +114,7 @@ class RecordPresenceView(RosterFormView):
         return _roster(self.object, form)
 
 
+@method_decorator(shares_reads, name="get")
 class RecordRepliesView(RosterFormView):
     """書面の回答, for the whole roster at once."""
 

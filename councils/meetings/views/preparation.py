@@ -6,6 +6,7 @@ from contextlib import suppress
 from django.http import HttpResponse
 from django.urls import reverse
 
+from common.repeated_reads import shares_reads
 from common.views import answer_form
 from councils.agenda import ordering, points
 from councils.agenda.agenda import Part
@@ -40,6 +41,7 @@ _ACTIONS = [
 _MOST_WAITING = 50
 
 
+@shares_reads
 def view_agenda(request: SignedInRequest, pk: int) -> HttpResponse:
     return preparation_page(request, find_meeting(request, PREPARATION, pk))
 

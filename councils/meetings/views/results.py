@@ -5,6 +5,7 @@ from django.shortcuts import render
 from django.urls import reverse
 from django.views.decorators.http import require_GET
 
+from common.repeated_reads import shares_reads
 from councils.letters import queries
 from councils.meetings.letter_cells import letter_cells
 from councils.meetings.sections import RESULTS
@@ -19,6 +20,7 @@ _ACTIONS = ["draft_opinion", "create_followup", "undo_outcome", "name_ward_side"
 
 
 @require_GET
+@shares_reads
 def meeting_results(request: SignedInRequest, pk: int) -> HttpResponse:
     return results_page(request, find_meeting(request, RESULTS, pk))
 

@@ -3,6 +3,7 @@
 from django.http import HttpResponse
 from django.views.decorators.http import require_GET
 
+from common.repeated_reads import shares_reads
 from councils.meetings.sections import DAY, RESULTS, present_view
 from councils.meetings.views.frame import Roster
 from councils.meetings.views.preparation import preparation_page
@@ -14,6 +15,7 @@ from organization.http import SignedInRequest
 
 
 @require_GET
+@shares_reads
 def view_meeting(request: SignedInRequest, pk: int) -> HttpResponse:
     return present_page(request, find_meeting(request, "view_meeting", pk))
 

@@ -2,6 +2,9 @@
 
 from typing import Any
 
+from django.utils.decorators import method_decorator
+
+from common.repeated_reads import shares_reads
 from disclosures.appeals.decisions import in_force
 from disclosures.appeals.services import parties
 from disclosures.appeals.stays import stays_of
@@ -99,6 +102,7 @@ class ExecuteDisclosureView(RowFormView):
         return {"earliest": executing.earliest(self.object), "new_figures": figures, "stay": why}
 
 
+@method_decorator(shares_reads, name="get")
 class PayFeeView(ClosingMixin, DayFormView, RowFormView):
     service = executing.pay_fee
     heading = "費用の受領"

@@ -231,7 +231,7 @@ def test_the_board_names_the_numbers_that_nobody_has(meeting):
 def test_the_board_names_items_without_presenter_and_paper(meeting):
     block = block_of(meeting, BlockKind.REPORT)
     add_item(block, title="監査", actor=SYSTEM)
-    assert {"説明担当課が未入力です：監査", "資料がありません：監査"} <= set(said(meeting))
+    assert {"説明担当課が未入力です：監査", "資料がありません：監査（口頭のみの場合は不要です）"} <= set(said(meeting))
 
 
 def test_an_empty_agenda_is_said_to_be_empty(meeting):

@@ -30,6 +30,7 @@ from notices import jobs
 from notices.models import Job
 from organization.models import Role
 from printing import pdf
+from tests.councils.letters import asked
 from tests.councils.packets import outline_of
 from tests.councils.sittings import sitting, told
 from tests.incidents.factories import reported, sent
@@ -133,7 +134,7 @@ def test_an_attachment_whose_paper_was_taken_off_goes_with_the_first_that_names_
 
 
 def test_an_item_whose_paper_was_taken_off_is_named_as_without_one(secretary, meeting):
-    paper = add_paper(told(meeting, "監査"), title="監査", text="本文", actor=SYSTEM)
+    paper = add_paper(asked(meeting), title="監査", text="本文", actor=SYSTEM)
     secretary.post(page("remove_meeting_paper", paper))
     assert "未提出" in secretary.get(page("meeting_papers", meeting)).text
 
@@ -179,12 +180,12 @@ def test_what_was_distributed_stays_when_the_paper_changes(secretary, meeting):
 
 
 def test_nothing_is_distributed_while_a_paper_is_missing_or_a_draft(secretary, meeting):
-    told(meeting, "資料のない報告")
+    consultation = asked(meeting)
     add_paper(told(meeting, "案の報告"), title="案の報告", text="本文", actor=SYSTEM)
     answer = secretary.post(page("distribute_papers", meeting), {"note": ""})
     words = answer.content.decode()
     assert answer.status_code == 422
-    assert "資料がありません：資料のない報告" in words
+    assert f"資料がありません：{consultation.title}" in words
     assert "資料1（案の報告）は、未確定です。" in words
     assert not Job.objects.exists()
 

@@ -74,7 +74,9 @@ def test_a_coming_meeting_is_led_from_its_notice_to_its_packet(secretary):
     assert "未入力です：次回の日程" not in page.text
     report = {"block": "report", "subject": "free", "title": "法改正の動向", "presenter": "情報公開課"}
     secretary.post(reverse("add_agenda_item", args=[meeting.pk]), report | {"token": uuid.uuid4()})
-    assert "法改正の動向（口頭のみの場合は不要です）" in secretary.get(meeting.get_absolute_url()).text
+    page = secretary.get(meeting.get_absolute_url())
+    assert "法改正の動向（口頭のみの場合は不要です）" in page.text
+    assert "資料のない報告が1件あります。" in page.text
     packet = shown(secretary, meeting)["packet"].step.button
     assert packet.label == "資料一式を確定"
     secretary.post(packet.url, packet.fields)
@@ -105,7 +107,7 @@ def test_the_packet_is_out_of_date_after_each_change_of_what_it_prints_but_not_a
     made = distribute(meeting, pdf(), actor=SYSTEM)
     settle_items(meeting, [item], result="approved", method="none", actor=SYSTEM)
     assert shown(secretary, meeting)["packet"].step.done
-    told(meeting)
+    asked(meeting)
     assert shown(secretary, meeting)["packet"].step.button.label == "資料を追加"
     assert not is_outdated(Distribution(meeting=meeting))  # stored by an earlier release
     assert shown(secretary, adjourned(meeting))["packet"].step.done

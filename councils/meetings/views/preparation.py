@@ -127,10 +127,15 @@ def _notice_remark(page: MeetingPage, waiting: int) -> str:
 
 
 def _packet_remark(page: MeetingPage, letters: Iterable[LetterCell]) -> str:
-    unissued = sum(cell.letter is None or cell.letter.is_draft for cell in letters)
-    if unissued and page.steps.packet is None and not page.steps.has_opened:
-        return f"諮問書{unissued}件は、発出後に加わります。"
-    return ""
+    if page.steps.packet is not None or page.steps.has_opened:
+        return ""
+    remark = ""
+    if unissued := sum(cell.letter is None or cell.letter.is_draft for cell in letters):
+        remark += f"諮問書{unissued}件は、発出後に加わります。"
+    reports = [line for line in page.lines if not (line.item.needs_paper or line.item.may_be_oral)]
+    if oral := sum(not line.papers for line in reports):
+        remark += f"資料のない報告が{oral}件あります。"
+    return remark
 
 
 def _may_renumber(page: MeetingPage) -> bool:

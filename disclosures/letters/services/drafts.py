@@ -230,13 +230,16 @@ def move_day(letter: Letter, words: Words, day: date) -> None:
         if old and (new := after[name]):
             _move_value(words, name, old, new, day)
     if before["apply_by"] and after["apply_by"]:
-        _extend_offer(words, before["apply_by"], after["apply_by"])
+        _extend_offer(words, day, before["apply_by"], after["apply_by"])
 
 
-def _extend_offer(words: Words, old_deadline: date, new_deadline: date) -> None:
-    """Keep the days for a visit from ending before the period for the 申出, if they did not before."""
+def _extend_offer(words: Words, day: date, old_deadline: date, new_deadline: date) -> None:
+    """Keep the days for a visit from ending before the period for the 申出, if they did not before.
+
+    Days that are over by `day` stay, so that such a letter is edited and approved again.
+    """
     last_day = values.day_in(words, "last_day")
-    if last_day and old_deadline <= last_day < new_deadline:
+    if last_day and max(day, old_deadline) <= last_day < new_deadline:
         values.enter(words, "last_day", new_deadline.isoformat())
 
 

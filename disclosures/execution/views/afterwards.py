@@ -2,9 +2,7 @@
 
 from typing import Any
 
-from django.utils.decorators import method_decorator
-
-from common.repeated_reads import shares_reads
+from common.repeated_reads import reading_once
 from disclosures.appeals.decisions import in_force
 from disclosures.appeals.services import parties
 from disclosures.appeals.stays import stays_of
@@ -102,7 +100,6 @@ class ExecuteDisclosureView(RowFormView):
         return {"earliest": executing.earliest(self.object), "new_figures": figures, "stay": why}
 
 
-@method_decorator(shares_reads, name="get")
 class PayFeeView(ClosingMixin, DayFormView, RowFormView):
     service = executing.pay_fee
     heading = "費用の受領"
@@ -115,7 +112,8 @@ class PayFeeView(ClosingMixin, DayFormView, RowFormView):
         return lacks_only_money(self.subject, self.today)
 
     def get_explanation(self) -> str:
-        settlement = Account(self.object.outcome).settlements.get(self.object)
+        with reading_once():
+            settlement = Account(self.object.outcome).settlements.get(self.object)
         return f"未納の{settlement.owed:,}円の受領を登録します。" if settlement and settlement.owed else ""
 
 

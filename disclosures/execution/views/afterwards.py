@@ -109,7 +109,8 @@ class PayFeeView(ClosingMixin, DayFormView, RowFormView):
     success_message = "費用の受領を登録しました。"
 
     def ends_request(self) -> bool:
-        return lacks_only_money(self.subject, self.today)
+        with reading_once():
+            return lacks_only_money(self.subject, self.today)
 
     def get_explanation(self) -> str:
         with reading_once():

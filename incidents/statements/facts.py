@@ -83,8 +83,8 @@ def facts_of(incident: Incident, day: date) -> Facts:
     figures = {counted: count_words(row for row in quantities if row.counted == counted) for counted in Counted.values}
     releases = statements_about(incident).as_of(day).filter(kind=StatementKind.PRESS_RELEASE)
     standing = list(incident.measures.filter(is_removed=False))
-    measures = [one for one in standing if not one.is_substitute]
-    done = [one for one in standing if one.done_on and one.done_on <= day]
+    measures = [measure for measure in standing if not measure.is_substitute]
+    done = [measure for measure in standing if measure.done_on and measure.done_on <= day]
     return Facts(
         incident=incident,
         day=day,
@@ -92,8 +92,8 @@ def facts_of(incident: Incident, day: date) -> Facts:
         figures=figures,
         counts=[quantity for quantity in quantities if quantity.counted == Counted.AFFECTED],
         measures=[one.text for one in measures],
-        done_measures=[one.text for one in done if not one.is_substitute],
-        is_substitute_done=any(one.is_substitute for one in done),
+        done_measures=[measure.text for measure in done if not measure.is_substitute],
+        is_substitute_done=any(measure.is_substitute for measure in done),
         tellings=[one for one in incident.tellings.as_of(day) if not _is_by_paper(one, day)],
         departments=[name for share in shares for name in _names(share, day)],
         heads=found_heads(incident),

@@ -303,7 +303,8 @@ def carry_a_request(city, clerk, office):
     field(office, "照会する課1").select_option("市民税課")
     request_case.press(office, "照会")
     ground = "法第78条第1項第2号（開示請求者以外の個人に関する情報）"
-    request_case.answer(clerk, title, is_held=True, ground=ground, reason="ほかの個人を識別できるため")
+    reason = "ほかの個人を識別できるため"
+    request_case.answer(clerk, title, is_held=True, ground=ground, reason=reason, office="行政情報課")
     office.reload()
     request_case.decide_and_notify(office)
     assert "札幌市長見本太郎" in city.paper(office, "PDF")

@@ -52,7 +52,14 @@ def refer(page):
     expect(page.get_by_role("link", name="（回答待ち）")).to_have_count(2)
 
 
-def answer(page, title, is_held, ground="　文例：他の個人の氏名など", reason="相談に同席した親族の氏名です。"):
+def answer(
+    page,
+    title,
+    is_held,
+    ground="　文例：他の個人の氏名など",
+    reason="相談に同席した親族の氏名です。",
+    office="情報公開課",
+):
     """From a department's home to its answer; it learns whose records they are only by asking."""
     page.goto("/")
     home_link(page, title, exact=True).click()
@@ -68,7 +75,7 @@ def answer(page, title, is_held, ground="　文例：他の個人の氏名など
         fill_document(page, TITLE, WITHHELD, ground, reason)
     else:
         field(page, "保有していない理由").fill("作成していないため。")
-    press(page, "情報公開課に回答")
+    press(page, f"{office}に回答")
     expect(page.get_by_text("回答済").first).to_be_visible()
 
 

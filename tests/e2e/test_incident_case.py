@@ -73,10 +73,13 @@ def say_what_happened(page, what, way, whom):
     """The parts of the sentence for outside."""
     page.locator("[name=what]").fill(what)
     page.locator("[name=way]").select_option(way)
-    page.locator("[name=whom]").fill(whom)
+    if whom:
+        page.locator("[name=whom]").fill(whom)
+    else:
+        expect(page.locator("[name=whom]")).to_be_hidden()
 
 
-def draft(page, kind, law=""):
+def draft(page, kind, law="", *, is_first_for_outside=False):
     """A sheet drafted from the facts, on the page on which it is read."""
     page.get_by_role("link", name=re.compile(r"^書類( \d+)?$")).click()
     page.get_by_role("region", name="書類").get_by_role("link", name="書類を作成").click()
@@ -84,7 +87,7 @@ def draft(page, kind, law=""):
     if law:
         field(page, "法律").select_option(label=law)
     page.get_by_role("button", name="下書き作成").click()
-    if kind in ("本人への通知", "審議会への報告"):  # the first paper for outside
+    if is_first_for_outside:
         field(page, "問合せ先の電話番号").fill("000-0000")
         say_what_happened(page, "メールアドレス", "mail", "他の受信者")
         page.get_by_role("button", name="この文で確定").click()
@@ -126,7 +129,7 @@ def test_a_mail_to_100_persons_owes_nothing_under_head_4_and_is_closed(ward):
     take_over(office)
     answer(office, "100")
     expect(office.get_by_role("region", name="対応の手順")).to_contain_text("いずれの号にも非該当")
-    draft(office, "審議会への報告")
+    draft(office, "審議会への報告", is_first_for_outside=True)
     fill_gaps(office, "なし")
     issue(office)
     office.get_by_role("link", name="対応を終了").click()  # the form in place is that of 公表

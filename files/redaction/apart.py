@@ -96,9 +96,16 @@ def _limit(seconds: int, niceness: int) -> None:
     os.setpgid(0, 0)
     os.nice(niceness)
     # A program that it calls inherits both: left alone, it still comes to an end.
-    memory = _MEMORY + max(0, _address_space() - _INHERITED)
-    resource.setrlimit(resource.RLIMIT_AS, (memory, memory))
-    resource.setrlimit(resource.RLIMIT_CPU, (seconds, seconds))
+    _lower_limit(resource.RLIMIT_AS, _MEMORY + max(0, _address_space() - _INHERITED))
+    _lower_limit(resource.RLIMIT_CPU, seconds)
+
+
+def _lower_limit(kind: int, limit: int) -> None:
+    """Keep an inherited limit that is lower, as within another such process: raising it would be refused."""
+    _soft, inherited = resource.getrlimit(kind)
+    if inherited != resource.RLIM_INFINITY:
+        limit = min(limit, inherited)
+    resource.setrlimit(kind, (limit, limit))
 
 
 def _address_space() -> int:

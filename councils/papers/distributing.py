@@ -121,7 +121,7 @@ def work(
         step(1, 1)
     with jobs.completing(job, progress):
         made = distribute(row, content, paper=one, actor=job.owner, note=note, source_digest=source, is_sent=is_sent)
-        send_enclosures(made, on=today)
+        send_enclosures(made, on=today, actor=job.owner)
         done = "配布として保管" if is_sent else "作成"
         job.message = f"{made.pages:,}ページの{one.label if one else '資料一式'}を{done}しました。"
         job.result_url = reverse("download_file", args=[made.file_id])

@@ -17,6 +17,7 @@ from files.services import content_of
 from history.errors import DomainError
 from history.writing import SYSTEM, Actor
 from incidents.models import Statement, StatementKind
+from organization import rules
 
 
 def join_incident_report(item: AgendaItem, *, actor: Actor) -> None:
@@ -39,20 +40,20 @@ def follow_issued_reports(rows: Sequence[Statement], **kwargs: object) -> None:
                 join_incident_report(item, actor=SYSTEM)
 
 
-def send_enclosures(packet: Distribution, *, on: date) -> None:
+def send_enclosures(packet: Distribution, *, on: date, actor: Actor) -> None:
     """Record the packet's day for each 諮問書 and incident report in it that has no sending yet.
 
-    The system writes it, because the secretariat may not open an incident. An outdated packet may lack a paper, and a
-    paper may refuse the day; that sending then stays its owner's task.
+    An outdated packet may lack a paper, and a paper may refuse the day; that sending then stays its owner's task.
     """
     if packet.distributed_on is None or packet.paper_id is not None or is_outdated(packet):
         return
     for dispatch in _enclosed(packet, Status.ISSUED):
+        writer = _writer(dispatch, actor)
         with suppress(DomainError, ValidationError):
-            record_sending(dispatch, sent_on=packet.distributed_on, way=Way.OTHER, on=on, actor=SYSTEM)
+            record_sending(dispatch, sent_on=packet.distributed_on, way=Way.OTHER, on=on, actor=writer)
 
 
-def correct_enclosures(packet: Distribution, former_day: date, *, on: date) -> None:
+def correct_enclosures(packet: Distribution, former_day: date, *, on: date, actor: Actor) -> None:
     """Move or revoke the sendings that the packet gave its letters, unless another packet left on that day too."""
     others = packet.meeting.distributions.filter(paper=None, distributed_on=former_day)
     if packet.paper_id is not None or others.exists():
@@ -60,11 +61,18 @@ def correct_enclosures(packet: Distribution, former_day: date, *, on: date) -> N
     for dispatch in _enclosed(packet, Status.SENT):
         if dispatch.sent_on != former_day or dispatch.way != Way.OTHER:
             continue
+        writer = _writer(dispatch, actor)
         with suppress(DomainError, ValidationError):
             if packet.distributed_on is None:
-                revoke_sending(dispatch, reason="資料一式を未送付に戻したため", on=on, actor=SYSTEM)
+                revoke_sending(dispatch, reason="資料一式を未送付に戻したため", on=on, actor=writer)
             else:
-                record_sending(dispatch, sent_on=packet.distributed_on, way=Way.OTHER, on=on, actor=SYSTEM)
+                record_sending(dispatch, sent_on=packet.distributed_on, way=Way.OTHER, on=on, actor=writer)
+
+
+def _writer(dispatch: Dispatch, actor: Actor) -> Actor:
+    """The system writes an incident's report, because the secretariat may not open an incident."""
+    is_own = dispatch.kind == CouncilLetter.PAPER_KIND and rules.may_on(actor, "record_sending", dispatch)
+    return actor if is_own else SYSTEM
 
 
 def _enclosed(packet: Distribution, status: Status) -> Iterator[Dispatch]:

@@ -203,11 +203,11 @@ def test_the_letter_follows_its_paper_in_the_packet_and_is_sent_with_it(item):
     if dispatch.sent_on:
         revoke_sending(dispatch, reason="誤りのため", on=today, actor=SYSTEM)
     packet = distribute(item.meeting, content, actor=SYSTEM, is_sent=False)
-    tomorrow = today + timedelta(days=1)
+    tomorrow, secretary = today + timedelta(days=1), person(Role.SECRETARIAT)
     for day in (today, tomorrow, None):
-        record_distribution(packet, distributed_on=day, on=tomorrow, actor=SYSTEM)
+        record_distribution(packet, distributed_on=day, on=tomorrow, actor=secretary)
         dispatch.refresh_from_db()
-        assert dispatch.sent_on == day
+        assert (dispatch.sent_on, dispatch.history.first().history_user) == (day, secretary)
     record_sending(dispatch, sent_on=today, way=Way.LETTER, on=today, actor=SYSTEM)
     for day in (today, None):
         record_distribution(packet, distributed_on=day, on=today, actor=SYSTEM)
@@ -215,11 +215,10 @@ def test_the_letter_follows_its_paper_in_the_packet_and_is_sent_with_it(item):
     assert dispatch.sent_on == today
 
     revoke_sending(dispatch, reason="誤りのため", on=today, actor=SYSTEM)
-    secretary = browser(person(Role.SECRETARIAT))
-    secretary.post(reverse("distribute_papers", args=[item.meeting_id]), {"note": ""})
+    browser(secretary).post(reverse("distribute_papers", args=[item.meeting_id]), {"note": ""})
     jobs.run(Job.objects.get().pk)
     dispatch.refresh_from_db()
-    assert dispatch.sent_on == today
+    assert (dispatch.sent_on, dispatch.history.first().history_user) == (today, secretary)
 
 
 def test_an_old_page_does_not_replace_a_colleagues_point(item):

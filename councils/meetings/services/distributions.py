@@ -27,6 +27,6 @@ def record_distribution(
         raise ValidationError({"distributed_on": message})
     distribution.store_as(actor, action="record_distribution", distributed_on=distributed_on)
     if former_day is not None and former_day != distributed_on:
-        correct_enclosures(distribution, former_day, on=on)
-    send_enclosures(distribution, on=on)
+        correct_enclosures(distribution, former_day, on=on, actor=actor)
+    send_enclosures(distribution, on=on, actor=actor)
     return distribution

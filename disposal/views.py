@@ -157,13 +157,14 @@ class ViewDisposalView(ListView):
 
     def page_context(self, page: ListPage) -> dict[str, Any]:
         self.readable = _readable(self.request, page.rows)
+        unconfirmed = self.get_queryset().unconfirmed().first_of_each_part()
         return {
             "disposal": self.disposal,
             "status": _status_cell(self.disposal),
             "may": rules.allowed(self.user, _ACTIONS, self.disposal),
-            "unconfirmed": self.get_queryset().unconfirmed().first_of_each_part(),
+            "unconfirmed": unconfirmed,
             "spared": rules.permitted(self.disposal.items.spared(), self.user, "view_disposalitem"),
-            "may_confirm": rules.may(self.user, "confirm_disposal"),
+            "confirmable": rules.permitted(unconfirmed, self.user, "confirm_disposal").values_list("pk", flat=True),
             "extendable": _extendable(self.request, self.disposal, page.rows),
         }
 

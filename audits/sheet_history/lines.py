@@ -106,7 +106,7 @@ class StepLine:
     credit: Credit
     fields: list[str]  # empty for a step of the procedure
     reason: str
-    state: str  # why its changes are on no sheet in force
+    state: str  # why its changes are not on the sheet shown
 
 
 @dataclass(frozen=True)

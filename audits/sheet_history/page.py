@@ -291,6 +291,17 @@ class SheetHistory(Generic[Version]):
 
     def _state_of(self, step: Step) -> str:
         chapters = [self._chapter(edit.version) for edit in self._visible(step.edits)]
-        if not chapters or any(chapter.period for chapter in chapters):
+        if not chapters:
             return ""
-        return chapters[0].fate or chapters[0].state
+        if not any(chapter.period for chapter in chapters):
+            return chapters[0].fate or chapters[0].state
+        if self._follows_shown(step) and all(self._precedes_shown(chapter) for chapter in chapters):
+            return "対象：" + "、".join(dict.fromkeys(chapter.short_name for chapter in chapters))
+        return ""
+
+    def _follows_shown(self, step: Step) -> bool:
+        """Return whether the version shown existed already. In the list such a step would seem to be about it."""
+        return self._state is not None and step.phase is None and step.first.when > self._state.created.when
+
+    def _precedes_shown(self, chapter: Chapter) -> bool:
+        return (chapter.version.valid_from or date.max) < (self.shown.valid_from or date.min)

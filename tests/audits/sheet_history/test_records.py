@@ -315,6 +315,22 @@ def test_h8_a_number_typed_in_may_is_not_part_of_januarys_renewal(ward, travel):
     assert page.step("取消し").removed == ["五月番号"]
 
 
+def test_a_late_entry_on_the_version_before_names_that_version(ward, travel):
+    travel(date(2027, 1, 12))
+    former = contracts.contract(ward.department, "封入", date(2027, 3, 31), end=typed_date("R9.3.31"))
+    marks = {former.pk: renewals.Mark("renew", "", date(2027, 4, 1), date(2028, 3, 31))}
+    batch = renewals.renew_contracts(ward.department, marks=marks, lock=0, actor=ward.clerk)
+    renewals.approve_renewal(renewals.request_renewal(batch, actor=ward.clerk), actor=ward.head)
+    travel(date(2027, 4, 9))
+    former.refresh_from_db()
+    values = {"return_certificate_on": typed_date("R9.4.2")}
+    record_contract(former, values=values, lock=former.lock, actor=ward.clerk)
+
+    page = history_of(former.replaced_by.get(), ward.auditor)
+    assert "契約内容の登録（対象：第1版）" in page.steps[0]
+    assert not any("対象：" in step for step in [*page.steps[1:], *page.on(date(2027, 3, 31)).steps])
+
+
 def test_the_approver_of_a_paper_approval_is_not_the_officer_who_typed_it(ward):
     running = contracts.contract(ward.department, "委託")
     record = drafted(ward)

@@ -128,7 +128,7 @@ def joined(parts: list[Entry]) -> Entry:
     changes = [
         change
         if set(where) == set(subjects)
-        else replace(change, label=f"{'、'.join(dict.fromkeys(where))}　{change.label}")
+        else replace(change, label=f"{'、'.join(dict.fromkeys(where))}　{change.label}".lstrip())
         for change, where in told.items()
     ]
     reason = next((part.reason for part in parts if part.typed_reason), parts[0].reason)

@@ -116,6 +116,8 @@ class DutyReply(models.TextChoices):
 class DutyAnswer(TrackedModel):
     """号の判断: whether a case falls under one head of the law, and why; both laws may apply."""
 
+    SHOWN_AT_CREATION = ("reply", "reason")
+
     incident = models.ForeignKey(Incident, models.PROTECT, related_name="duty_answers", verbose_name="事故")
     head = models.CharField("号", max_length=16)
     reply = models.CharField("判定", max_length=8, choices=DutyReply)
@@ -145,7 +147,11 @@ class DutyAnswer(TrackedModel):
         ]
 
     def __str__(self) -> str:
-        return f"{leaks.BY_CODE[self.head].article}：{self.get_reply_display()}"
+        return f"{self.article}：{self.get_reply_display()}"
+
+    @property
+    def article(self) -> str:
+        return leaks.BY_CODE[self.head].article
 
     def clean(self) -> None:
         """A head that there is (ValidationError)."""

@@ -67,6 +67,8 @@ class TellingQuerySet(InUseQuerySet):
 class Telling(TrackedModel):
     """知らせ: one body or all persons concerned, told once; the letter that went out is kept as it was."""
 
+    SHOWN_AT_CREATION = ("audience", "name", "told_on", "persons")
+
     incident = models.ForeignKey(Incident, models.PROTECT, related_name="tellings", verbose_name="事故")
     audience = models.CharField("相手", max_length=20, choices=Audience)
     name = models.CharField("相手の名称", max_length=80, blank=True, help_text="例：文教委員会、臨時校長会")

@@ -87,6 +87,7 @@ class Measure(DepartmentScoped, TrackedModel):
     """再発防止策: what is done against a repetition, by whom, until when, and whether it is done."""
 
     STATUS_PATH = "incident__status"
+    SHOWN_AT_CREATION = ("text", "due_on", "done_on")
 
     incident = models.ForeignKey(Incident, models.PROTECT, related_name="measures", verbose_name="事故")
     text = models.TextField("措置", validators=[reason_text])

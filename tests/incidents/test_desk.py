@@ -116,6 +116,8 @@ def test_each_fact_is_typed_once_and_the_note_reaches_nobody_outside(people, cli
         actions = [entry.action for entry in history.context["entries"]]
         assert (actions.count("submit_dispatch"), actions.count("approve_dispatch")) == (count, count)
         assert "ハッシュ値" not in history.text
+        written = {(change.label, change.after) for entry in history.context["entries"] for change in entry.changes}
+        assert {("判定", "該当"), ("相手の名称", "個人情報保護委員会"), ("措置", measure)} <= written
 
 
 def test_a_program_that_writes_no_wording_does_not_send_the_note_out_either(people):

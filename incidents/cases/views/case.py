@@ -135,7 +135,8 @@ def _history(incident: Incident, papers: Sequence[Statement], user: User) -> lis
     # These rows are replaced, not edited, so only their names tell what changed.
     subjects |= {share: f"事故の所管（{share.name}）" for share in incident.departments.all()}
     subjects |= {count: count_history.subject_of(count) for count in incident.quantities.all()}
-    for name in ("events", "duty_answers", "tellings", "measures"):
+    subjects |= {answer: answer.article for answer in incident.duty_answers.all()}
+    for name in ("events", "tellings", "measures"):
         subjects |= {row: str(row._meta.verbose_name) for row in getattr(incident, name).all()}
     names = {paper.pk: subjects[paper] for paper in papers if paper in subjects}
     subjects |= {row: str(row._meta.verbose_name) for row in ReleasePosting.objects.filter(statement__in=list(names))}

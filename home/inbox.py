@@ -15,7 +15,7 @@ from organization import rules
 from organization.models import User
 from web.tasks import Priority, TaskSource, queries
 from web.tasks.registry import sources_for
-from web.tasks.sources import MANY, USERS_A_DAY
+from web.tasks.sources import MANY, USERS_A_DAY, prefetch_departments
 
 LEAST_READ = 10  # of one source, so that a long one hides no other
 
@@ -105,6 +105,7 @@ def _reading(found: queries.Found, limit: int) -> _Reading:
         rows = [heads.as_seen_by_head(row) for row in rows]
     departments = []
     if found.items and found.total > MANY:
+        prefetch_departments(found.items)
         departments = [source.department_of(item) for item in found.items]
     own = Batch(source, [row for row in rows if not row.task.is_awaited], departments=departments)
     awaited = Batch(source, [row for row in rows if row.task.is_awaited])
@@ -140,7 +141,9 @@ def by_department(
         ranks = set(folded.folded)
     rows: dict[str, list[Row]] = defaultdict(list)
     for found in queries.find(sources):
-        for rank, (item, task) in enumerate(found.read_all()):
+        pairs = found.read_all()
+        prefetch_departments(item for item, _task in pairs)
+        for rank, (item, task) in enumerate(pairs):
             name = found.source.department_of(item)
             if task and department in ("", name) and (ranks is None or rank in ranks):
                 rows[name].append(row_for(found.source, task, rank))

@@ -403,7 +403,7 @@ class UpdatesOwed(TaskSource):
     counted_in = "incident_list"
     is_computed = True
     can_return = True
-    related = ["kind", "partner", "department__parent"]
+    related = ["kind", "partner"]
     queryset = watched(Incident.objects.all())
     arose = last_written(Incident)
 

@@ -70,7 +70,8 @@ class ProvisionsToConfirm(TaskSource):
     due, counts_down = "proposal__form_date", False
     name, page, case_field = "{row.proposal.title}", "view_proposal", "proposal"
     detail = "{row.providing_department_name} → {row.department_name}　{row.activity_name}"
-    related, can_return = ["proposal"], True
+    related = ["proposal__department__parent"]
+    can_return = True
     queryset = models.OutOfPurposeUseVersion.objects.filter(confirmation=Confirmation.PENDING, ends_on__isnull=True)
 
     def task(self, row: Any) -> Task:

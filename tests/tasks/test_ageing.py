@@ -1,10 +1,12 @@
 """Nothing is written while the days pass, so no task's day may move later. A new source needs a case."""
 
 from datetime import date, timedelta
+from functools import partial
 
 import pytest
 from django.utils import timezone
 
+from bench.timing import statements
 from home.worklist import heads
 from home.worklist.rows import row_for
 from organization.models import User
@@ -14,14 +16,20 @@ from tests.tasks.driving import faults_of, name_of
 from tests.tasks.test_buttons import ward  # noqa: F401
 from web.tasks import Priority, queries
 from web.tasks.registry import sources_for
+from web.tasks.sources import prefetch_departments
 
 AGES = (0, 12, 120)
 
 
-def rows_of(user, source_name):
+def found_for(user, source_name):
     user = User.objects.get(pk=user.pk)
     sources = [source for source in queries.offered(user, timezone.localdate()) if name_of(source) == source_name]
-    return [row_for(found.source, task, 0) for found in queries.find_own(sources) for task in found.read(found.total)]
+    return queries.find_own(sources)
+
+
+def rows_of(user, source_name):
+    found_ones = found_for(user, source_name)
+    return [row_for(found.source, task, 0) for found in found_ones for task in found.read(found.total)]
 
 
 def day_of(row):
@@ -62,13 +70,28 @@ def handover_faults(case, w):
     return [f"{case}: neither the head nor the clerk has {key}" for key in lost]
 
 
+def grouping_faults(case, w):
+    """Many tasks are grouped by their 課, which must not take a query for each."""
+    for found in found_for(getattr(w, case.owner), case.source):
+        items = [item for item, _task in found.read_all()]
+        prefetch_departments(items)
+        for item in items:
+            if statements(partial(found.source.department_of, item)):
+                return [f"{case}: each row reads its department"]
+    return []
+
+
+def all_faults(case, w):
+    return ageing_faults(case, w) + handover_faults(case, w) + grouping_faults(case, w)
+
+
 @pytest.mark.sweep
 @pytest.mark.django_db
 @pytest.mark.parametrize("app", sorted({case.source.partition(".")[0] for case in AGED_CASES}))
 def test_no_day_moves_later_by_itself_and_a_head_leaves_only_what_the_clerk_has(ward, settings, app):  # noqa: F811
     settings.WATCH_OPERATION = True
     cases = [case for case in AGED_CASES if case.source.startswith(f"{app}.")]
-    if faults := faults_of(cases, ward, check=lambda case, w: ageing_faults(case, w) + handover_faults(case, w)):
+    if faults := faults_of(cases, ward, check=all_faults):
         pytest.fail("\n".join(faults), pytrace=False)
 
 

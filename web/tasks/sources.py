@@ -8,7 +8,7 @@ from functools import reduce
 from operator import attrgetter, or_
 from typing import Any, TypeVar, cast
 
-from django.db.models import Case, Exists, F, Model, OuterRef, QuerySet, When
+from django.db.models import Case, Exists, F, Model, OuterRef, QuerySet, When, prefetch_related_objects
 from django.db.models.expressions import BaseExpression
 from django.urls import reverse
 from django.utils.text import Truncator
@@ -369,6 +369,13 @@ def row_of(item: Any) -> Any:
     """The stored row that a source's item is or begins with; else None."""
     first = item[0] if isinstance(item, tuple) else item
     return first if isinstance(first, Model) else None
+
+
+def prefetch_departments(items: Iterable[Any]) -> None:
+    """Read what `department_of` needs for one source's items. Only many tasks need it, so no source has to join it."""
+    rows = [row for row in map(row_of, items) if row]
+    if rows and any(field.name == "department" and field.is_relation for field in rows[0]._meta.fields):
+        prefetch_related_objects(rows, "department__parent")
 
 
 def department_names(row: Any) -> list[str]:

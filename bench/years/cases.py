@@ -32,6 +32,7 @@ from incidents.duties.services import duties
 from incidents.duties.standing import duties_of
 from incidents.models import DutyReply, Incident, IncidentKind, Publication, Recipient, StatementKind
 from incidents.publication.services import publishing
+from incidents.publication.wording import public_words
 from incidents.statements import services as statements
 from organization.models import Department
 from printing import pdf
@@ -126,7 +127,7 @@ def closed_incident(department: Department, day: date, persons: int = 1) -> Inci
         incident,
         publication=Publication.AT_ONCE,
         publication_ground=TEXT,
-        public_summary=incident.summary,
+        public_summary=public_words(incident),  # other words than the letter had would owe a further one
         names_checked=True,
         reason="",
         lock=incident.lock,

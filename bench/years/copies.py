@@ -25,12 +25,14 @@ from files.models import KeptPaper
 from history import chain
 from history.casekeys import CaseKey
 from history.links import Link
+from incidents.models import FactRecord
 from printing import sheets
 from search.writing import renew_after
 
 Values = dict[str, object]
 _YEARS = {"fiscal_year", "receipt_year"}
 _SERIALS = {"serial", "receipt_serial"}
+_TOLD_DAYS = ("occurred", "known")
 
 
 class Copy(NamedTuple):
@@ -128,6 +130,9 @@ def _changes(
             changes[name] = fiscal_year.of(copy.day)
         elif name in _SERIALS or (register is Meeting and name == "number"):
             changes[name] = copy.serial
+        elif register is FactRecord and name == "facts":  # with its original's days it would owe a further notice
+            told = cast(Values, value) | dict.fromkeys(_TOLD_DAYS, PartialDate.of(copy.day).told())
+            changes[name] = _fields(table)[name].get_db_prep_save(told, database)
         elif isinstance(value, time):
             changes[name] = str(value)  # SQLite's driver reads a time, but does not write one
         elif isinstance(value, UUID):

@@ -117,6 +117,7 @@ def kept_tasks():
 def test_a_change_to_a_closed_year_gives_the_same_tasks_as_comparing_everything(originals):
     age(originals, 1)
     assert list(verify()) == []
+    assert [task for task in found_tasks() if task[0] == "incident_updates"] == []
     assert statements(partial(as_it_stands, YearlyTable.objects.latest("fiscal_year"))) == 3
     today = timezone.localdate()
     aged = DisclosureRequest.objects.filter(retention_years=cases.KEPT_YEARS, fiscal_year__gt=2021)  # not the demo's

@@ -1,6 +1,6 @@
 """はじめの画面: the clocks of the law for the office, the most pressing first; for a department its own cases."""
 
-from datetime import timedelta
+from datetime import date, timedelta
 
 import pytest
 from django.test import Client
@@ -9,7 +9,6 @@ from django.utils import timezone
 
 from bench.timing import statements
 from bench.visitors import Visitor
-from common.countdown import Countdown
 from common.wareki import format_date
 from history.writing import SYSTEM
 from incidents.cases.services.reporting import cancel_incident
@@ -18,6 +17,7 @@ from tests.home import dashboards
 from tests.home.dashboards import days_left
 from tests.incidents.factories import answered, known, reported
 from tests.organization.factories import DepartmentFactory, person
+from tests.reverses.running import clock
 
 pytestmark = pytest.mark.django_db
 
@@ -39,7 +39,9 @@ def waiting(user):
     return {group.code: [(row.title, days_left(row)) for row in group.rows] for group in found}
 
 
-def test_the_office_sees_the_nearest_day_first_and_red_under_three_days():
+@pytest.mark.parametrize(("today", "red"), [(date(2026, 6, 9), 1), (date(2026, 6, 12), 2)], ids=["tuesday", "friday"])
+def test_the_office_sees_the_nearest_day_first_and_red_from_the_last_open_day(monkeypatch, today, red):
+    monkeypatch.setattr(timezone, "now", clock(today))
     late = answered(known(text(days_ago(9)), title="速報が遅れたもの"), days_ago(9), rule43_1="yes")
     known(text(days_ago(3)), title="判断を待つもの")
     free = answered(known(text(days_ago(3)), title="義務のないもの"), days_ago(3))
@@ -52,7 +54,7 @@ def test_the_office_sees_the_nearest_day_first_and_red_under_three_days():
     client = Client()
     client.force_login(office)
     page = client.get(reverse("home")).content.decode()
-    assert page.count("due-3") == 2 + (Countdown.to(days_ago(-4), days_ago(0)).days <= 2)  # before closed days
+    assert page.count("due-3") == red
 
 
 def test_what_a_department_has_just_reported_waits_for_the_office_to_accept_it():

@@ -14,6 +14,7 @@ from organization.models import Role
 from tests.councils.test_import_minutes import NAME, SHORT, kept, roster, seventh_term
 from tests.organization.factories import person
 from tests.wards import shared
+from tests.writes import rolled_back
 
 pytestmark = pytest.mark.django_db
 ODD = f"""第７期第９回{NAME}会議要録
@@ -102,8 +103,41 @@ def test_a_meeting_goes_in_with_nobody_present_only_when_that_was_accepted(run):
     assert not Minutes.objects.get().meeting.attendances.exclude(came=None).exists()
 
 
+PLAIN_NAMES = [
+    *(f"出席委員　甲野太郎{gap}乙山花子" for gap in ("、", "，", "・", "／", "及び", "　", "\t", "\n", "、\n")),
+    "出席委員　甲野　太郎、乙山　花子",
+    "出席委員　甲野 太郎　　乙山 花子",
+    "出席委員　甲野太郎氏、乙山花子様（敬称略）",
+    "出席委員　甲野太郎会長、乙山花子",
+    "出席委員　甲野太郎（会場）、乙山花子（オンライン）",
+    "１　出席委員　甲野太郎\n乙山花子",
+    "出席委員\n甲野　太郎\n乙山　花子",
+    "出席委員\n◎甲野太郎\n乙山花子",
+    "出席委員\n・甲野太郎\n・乙山花子",
+    "出席委員\n（１）甲野　太郎\n（２）乙山　花子",
+    "出席委員\n（１）会長　甲野太郎\n乙山　花子",
+    "出席委員　内田、中村、甲野太郎\n欠席委員　乙山花子",
+]
+
+
+def test_the_command_adds_plain_names_as_members(run):
+    for listed in PLAIN_NAMES:
+        with rolled_back():
+            text = SHORT.replace("出席者 内田会長、中村（三）委員", listed)
+            run(text.replace("議題\n報告 見本事業について\n", ""), "--add-members")  # An item would need a quorum.
+            names = {member.surname + member.given_name for member in Member.objects.all()}
+        assert names == {"内田", "中村", "甲野太郎", "乙山花子"}, listed
+
+
+def test_the_command_adds_no_heading_as_a_member(run):
+    for heading in ("（１）対面\n", "（１）本館\n", "①本館\n", "ア　本館\n", "オンライン参加\n", "Ｗｅｂ\n", "書面、"):
+        listed = f"出席者\n{heading}内田会長、新井委員"
+        with pytest.raises(CommandError, match="見出しか番号のようです"):
+            run(SHORT.replace("出席者 内田会長、中村（三）委員", listed), "--add-members")
+
+
 @pytest.mark.parametrize("headings", [("（１）対面", "（２）オンライン"), ("ア　対面", "イ　書面")])
-def test_a_name_without_a_title_that_the_roster_lacks_is_a_question(client, headings):
+def test_the_page_asks_about_a_line_that_looks_like_a_heading(client, headings):
     listed = f"出席者\n{headings[0]}\n内田会長、新井委員\n{headings[1]}\n中村委員"
     stored = kept(SHORT.replace("出席者 内田会長、中村（三）委員", listed))
     with pytest.raises(CannotImport):

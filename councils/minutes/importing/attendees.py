@@ -43,6 +43,7 @@ _NO_NAME = re.compile(
 _COLUMN = re.compile(r"氏名|役職名?|職名|区分|所属|備考|出欠")
 _AFFILIATION = re.compile("大学|[協士議合治内]会|教授|弁護士|公募|学識|代表|[区市町村]民|議員|会社|法人")
 _ROLES = re.compile(rf"({MEMBER_ROLES})(?!会)")
+_TWO_FULL_NAMES = re.compile(r"[一-鿿々]{2}\w+\s+[一-鿿々]{4,}")  # The second is too long for a given name.
 _ABSENCES = ("欠席", "欠", "×")
 _FLAGS = ("出席", "出", "○", "〇", *_ABSENCES)
 
@@ -146,8 +147,7 @@ def _read(stretches: list[tuple[int, Role, str]], doubts: list[Doubt]) -> Attend
                 doubts.append(Doubt(number, part, "委員ではなく、職員の職名として読みました。"))
             else:
                 is_absent = group == Role.ABSENT or bool(re.search("[（(]欠席?[）)]", part))
-                has_title = bool(_ROLES.search(fold(text if "\t" in text else part)))  # A table has a cell for it.
-                names = [replace(name, line=number, has_title=has_title) for name in _names(part, number, doubts)]
+                names = [replace(name, line=number) for name in _names(part, number, doubts)]
                 _add(found, names, is_absent, number, doubts)
     found.printed = _printed(printed[Role.ATTENDEES], printed[Role.ABSENT])
     counts = [int(count) for text in printed[Role.ATTENDEES] for count in _COUNT.findall(text)]
@@ -239,6 +239,8 @@ def _is_distinction(note: str) -> bool:
 def _apart(words: str) -> list[str]:
     """Two words are one name, as are characters spaced out; more are several, parted at the widest gaps."""
     parts = words.split()
+    if _TWO_FULL_NAMES.fullmatch(words):
+        return parts
     if len(parts) <= 2 or (len(parts) <= 6 and sum(len(part) == 1 for part in parts) >= len(parts) - 1):
         return [words] if words else []
     gaps = re.findall(r"\s+", words)

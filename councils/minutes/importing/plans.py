@@ -13,9 +13,10 @@ from councils.meetings.roster import AmbiguousTermError, roster_of
 from councils.members.naming import body_named, seats_named
 from councils.minutes.importing.findings import Findings, findings_of
 from councils.minutes.importing.minutes import read_minutes, with_columns
-from councils.minutes.importing.roles import Answers, Role, Value
+from councils.minutes.importing.roles import Answers, Value
 from councils.minutes.importing.shapes import Doubt, Item, MinutesText, Name, UnreadableFileError, Weight, fold
 from councils.minutes.importing.source import read_source
+from councils.minutes.importing.subheadings import subheadings
 from councils.models import Appointment, Body, Consultation, Meeting, MeetingStatus, Restart, Term
 from files.kinds import MEGABYTE
 from history.errors import DomainError
@@ -102,7 +103,9 @@ def plan_of(content: bytes, answers: Answers | None = None) -> Plan:
     try:
         _find_term(plan, body, text.held_on)
         _find_members(plan, body, text.held_on)
-        plan.matched += _untitled(plan)
+        texts = {line.number: line.value for line in text.lines}
+        for names in (text.members, plan.findings.absent):
+            plan.matched += subheadings(names, plan.unknown, texts)
         plan.refusals += _standing_against(plan, body, text.held_on)
     except (NoBodyRule, AmbiguousTermError) as refusal:
         plan.refusals.append(str(refusal))
@@ -174,21 +177,6 @@ def _find_members(plan: Plan, body: Body, day: date) -> None:
                     f"{seats[0]}は、{format_date(day)}には委嘱されていません。委嘱の期間を確認してください。"
                 )
             found.append((name, seats[0] if seats else None))
-
-
-def _untitled(plan: Plan) -> list[Doubt]:
-    """Ask about each name without a title that the roster lacks: it may be a sub-heading such as 「（１）対面」."""
-    lines = [name.line for name, _ in [*plan.present, *plan.absent]]
-    found = []
-    for name in plan.unknown:
-        if name.line and not name.has_title:
-            # Only a line without other names can be a heading, and is answered by itself.
-            is_alone = lines.count(name.line) == 1
-            question = "名簿になく、「委員」などの役職もありません。委員の氏名であれば、このまま取り込みます。"
-            question = f"「{name}」は、{question}" if is_alone else question
-            others = (Role.HEADING,) if is_alone else ()
-            found.append(Doubt(name.line, str(name), question, Weight.RISKY, others, Value.ATTENDEES.label))
-    return found
 
 
 def _seats_of(name: Name, roster: list[Appointment], plan: Plan) -> list[Appointment]:

@@ -77,7 +77,6 @@ class Name:
     distinction: str = ""
     given_name: str = ""
     line: int = field(default=0, compare=False)  # It is 0 for a name that the clerk typed.
-    has_title: bool = field(default=True, compare=False)
 
     def __str__(self) -> str:
         name = self.surname + self.given_name

@@ -130,6 +130,12 @@ def _is_respelling(name: str, corrected: str) -> bool:
     return SequenceMatcher(None, bare_name(name), bare_name(corrected)).ratio() >= _SIMILARITY
 
 
+def is_similar_name(version: OutsourcingVersion, name: str) -> bool:
+    """Return whether `name` looks like a respelling of a name of the company. A likeness can deceive."""
+    former = [earlier for earlier, is_same in Companies([version]).former_names(version).items() if is_same]
+    return any(_is_respelling(known, name) for known in (version.partner_name, *former))
+
+
 def is_known_name(version: OutsourcingVersion, name: str) -> bool:
     """Return whether `name` is known to mean the company of `version`."""
     return is_same_company(version, OutsourcingVersion(partner_name=name, valid_from=timezone.localdate()))

@@ -19,7 +19,7 @@ from exchange.questions import Question
 from exchange.resources import OWN_NUMBERS, RegisterResource, Step, no_step
 from exchange.versioned import ID, id_text, is_number
 from history.writing import Actor
-from records.contracts.companies import is_known_name, note_corrected_name
+from records.contracts.companies import is_known_name, is_similar_name, note_corrected_name
 from records.contracts.company_values import shared_values
 from records.contracts.partner_names import PartnerBook, bare_name, partner_key
 from records.importing.businesses import BusinessBook
@@ -49,6 +49,10 @@ ANOTHER_COMPANY = (
     "この記録票には、「{name}」の再委託、契約、監督または事故の記録があります。"
     "委託先が替わる場合は、記録票の画面で変更の案件を作成してください。"
     "当初からの誤りを訂正するときは、「列の対応」でそのように指定します（--correct-by-id）。"
+)
+SAME_COMPANY = (
+    "「{new}」は、「{old}」の表記の訂正として扱い、同じ事業者として、再委託、契約、監督および事故の記録を引き継ぎます。"
+    "別の事業者であれば、名称を元に戻し、記録票の画面で変更の案件または正誤によってください。"
 )
 _BY_PROCEDURE = "承認の手続を経た記録票、または変更・終了の案件がある記録票です。"
 
@@ -284,8 +288,10 @@ class RecordResource(RegisterResource):
         if not draft.is_new:
             if faults := self._refusals(draft):
                 return faults
-            draft.life = self._corrected(draft)
-            note_corrected_name(draft.life, draft.standing, None)
+            corrected = self._corrected(draft)
+            if faults := self._settle_company(draft, corrected):
+                return faults
+            draft.life = corrected
         faults = migrating.faults_of(draft.life, self.today)
         if not faults:
             draft.remarks += self._remarks(draft)
@@ -308,8 +314,21 @@ class RecordResource(RegisterResource):
             return {
                 "": [f"{_BY_PROCEDURE}表からは変更できません。記録票の画面で、変更の案件または正誤によってください。"]
             }
-        if not self.corrects and _passes_facts_on(record, self._corrected(draft)):
-            return {"partner_name": [ANOTHER_COMPANY.format(name=record.partner_name)]}
+        return {}
+
+    def _settle_company(self, draft: Draft, corrected: OutsourcingVersion) -> Faults:
+        """A similar name keeps the facts of a contract, as a guess. Another name needs leave to correct."""
+        stored = draft.standing
+        same_company = None
+        if _passes_facts_on(stored, corrected):
+            same_company = is_similar_name(stored, corrected.partner_name)
+            if same_company:
+                words = SAME_COMPANY.format(new=corrected.partner_name, old=stored.partner_name)
+                is_answered = self.corrects and self.options.is_unattended  # --correct-by-id passes --strict.
+                draft.remarks.append(Remark(self._label("partner_name"), words, is_guess=not is_answered))
+            elif not self.corrects:
+                return {"partner_name": [ANOTHER_COMPANY.format(name=stored.partner_name)]}
+        note_corrected_name(corrected, stored, same_company)
         return {}
 
     def _means_another(self, draft: Draft) -> bool:

@@ -23,10 +23,12 @@ from records.models import LinkageVersion, OutOfPurposeUseVersion, OutsourcingVe
 from records.register.services import amending
 from records.search import VERSIONS
 from records.sheets.kinds import KINDS, LINKAGE, OUTSOURCING
+from tests.exchange.test_import_command import run
 from tests.organization.factories import DepartmentFactory, person
 from tests.records.factories import carry_on, change_of, proposal_in
 from tests.registry.factories import registered_activity
 from tests.wards import shared
+from tests.writes import nothing_written, rolled_back
 
 pytestmark = pytest.mark.django_db
 TODAY = date(2024, 6, 1)
@@ -290,5 +292,24 @@ def test_a_table_does_not_put_another_company_over_the_facts_of_the_former_one()
     header = ["管理番号", *HEADER]
     (refused,) = bring("outsourcings", header, [key, *ROW[:3], "株式会社見本データ", ROW[4]])
     assert "変更の案件を作成" in refused.faults[0].message
-    (similar,) = bring("outsourcings", header, [key, *ROW[:3], "見本印刷所株式会社", ROW[4]])
-    assert "--correct-by-id" in similar.faults[0].message
+    similar = [key, *ROW[:3], "見本印刷所株式会社", ROW[4]]
+    with rolled_back():  # A page waits for the answer to a question, even with leave to correct.
+        (asked,) = bring("outsourcings", header, similar, corrects=True)
+    assert ["表記の訂正" in question.message for question in asked.questions] == [True]
+
+
+def test_a_command_takes_a_respelt_contractor_for_the_same_company_and_warns(tmp_path):
+    bring("outsourcings", [*HEADER, "前回の実地検査日"], [*ROW, "R5.9.1"])
+    row = [str(OutsourcingVersion.objects.get().outsourcing_id), *ROW[:3], "見本印刷所株式会社", ROW[4]]
+    file = tmp_path / "a.csv"
+    file.write_bytes(csv_bytes(["管理番号", *HEADER], [row], "utf-8").content)
+    both_names = "「見本印刷所株式会社」は、「見本印刷株式会社」の表記の訂正"
+    with nothing_written():
+        answer, code = run("outsourcings", file, "--strict")
+    assert (code, [both_names in error["message"] for error in answer["errors"]]) == (1, [True])
+    for flags in ([], ["--strict", "--correct-by-id"], ["--strict", "--accept", "委託先"]):
+        with rolled_back():
+            answer, code = run("outsourcings", file, *flags)
+            stored = OutsourcingVersion.objects.get()
+        assert (code, sum(both_names in note["message"] for note in answer["notes"])) == (0, 1), flags
+        assert (stored.partner_name, stored.corrected_names) == ("見本印刷所株式会社", {"見本印刷株式会社": True})

@@ -88,7 +88,7 @@ class Command(ProjectCommand):
             resource, checked = importing.check(register, found, options=said, today=timezone.localdate())
             answer = _answer(found, said, resource, checked, is_strict=options["strict"])
             if not options["dry_run"] and not answer["errors"] and checked.written:
-                _write(register, files, replace(said, is_complete=True, is_unattended=True), actor)
+                _write(register, files, replace(said, is_complete=True), actor)
         except ColumnsMissing as refusal:
             raise CommandError(f"{refusal}（--map ファイルの見出し=見出し、--set 見出し=値）") from refusal
         except (DomainError, TableError) as refusal:
@@ -137,6 +137,7 @@ def _options(register: Register, options: dict[str, Any]) -> Options:
         skipped=options["skip_sheet"] or [],
         header_row=options["header_row"],
         corrects=options["correct_by_id"],
+        is_unattended=True,
         operations=[*_operations(options, "undo"), *_operations(options, "apply")],
         corrections=[*_corrections(options, "correct_alike", label), *_corrections(options, "correct", label)],
         accepted=[headings.label_of(text) or text for text in options["accept"] or ()],

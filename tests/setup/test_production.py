@@ -15,9 +15,12 @@ from urllib.parse import urlsplit
 import psycopg
 import pytest
 from django.conf import settings
+from django.contrib.auth.hashers import make_password
 
 from nerima_privacy.settings import checks
+from organization.demo import DEMO_PASSWORD
 from tests import migrated
+from tests.organization.factories import UserFactory
 from tests.setup.ports import free_port
 
 # Each of these starts several Python processes, so each runs once: on the ward's engine what reaches its database.
@@ -164,6 +167,24 @@ def test_a_server_without_tables_and_collected_files_is_refused_with_the_command
     assert "bin/manage migrate" in lines[1]
 
 
+@pytest.mark.django_db
+def test_a_demo_password_stops_the_serving_until_it_is_changed(safe, tmp_path, monkeypatch, capsys):
+    safe.REFUSE_UNSAFE_START = True
+    safe.VAR_DIR = safe.STATIC_ROOT = tmp_path
+    (tmp_path / "staticfiles.json").touch()
+    monkeypatch.setattr(checks, "close_connections", lambda: None)  # The test's transaction needs its own.
+    user = UserFactory(password=make_password(DEMO_PASSWORD))
+    for _ in range(2):  # The second start remembers what the first has tried.
+        with pytest.raises(SystemExit, match="3"):
+            checks.refuse_unsafe_start()
+        [line] = capsys.readouterr().err.splitlines()
+        assert ("見本のパスワード" in line, user.username in line) == (True, True)
+    assert checks.check_settings() == []  # The commands still run, for one of them changes the password.
+    user.set_password("another-password-than-the-papers-print")
+    user.save(update_fields=["password"])
+    assert list(checks.installation_refusals()) == []
+
+
 @pytest.fixture(scope="module")
 def collected(tmp_path_factory: pytest.TempPathFactory) -> dict[str, str]:
     """A production environment whose static files are collected."""
@@ -229,10 +250,7 @@ def no_database(environment: dict[str, str]) -> Iterator[None]:
 
 @pytest.mark.sweep
 @on_the_wards_engine
-def test_a_demo_password_stops_the_serving_until_it_is_changed(demo_ward):
-    [line] = refusal(demo_ward)
-    assert "見本のパスワード" in line
-    assert run("manage.py", "check", environment=demo_ward).returncode == 0
+def test_the_ward_is_served_over_https_and_outlasts_its_database(demo_ward):
     changed = run("manage.py", "shell", "-c", CHANGE_PASSWORDS, environment=demo_ward)
     assert changed.returncode == 0, changed.stderr
 

@@ -26,6 +26,7 @@ from tests.signin.conftest import code_of
 from tests.signin.slapd import PASSWORD
 
 pytestmark = [pytest.mark.django_db, pytest.mark.sweep]
+guard = pytest.mark.slow  # CI runs these: a test's own tier comes before its module's
 NORMAL, DISABLED = 512, 514
 
 
@@ -77,6 +78,7 @@ def test_an_account_of_the_application_signs_in_and_is_logged(way, server, setti
     assert list(check_usernames()) == []
 
 
+@guard
 def test_who_is_refused(sign_in, client):
     account("tanto", password=LOCAL)
     account("taishoku", password=LOCAL)
@@ -96,6 +98,7 @@ def test_an_account_that_the_directory_lacks_keeps_its_own_password(sign_in, cli
     assert is_in(client)
 
 
+@guard
 def test_five_wrong_passwords_lock_the_name(sign_in, client):
     account("tanto")
     assert [sign_in("tanto", "chigau").status_code for _ in range(5)] == [200, 200, 200, 200, 429]
@@ -103,6 +106,7 @@ def test_five_wrong_passwords_lock_the_name(sign_in, client):
     assert AccessFailureLog.objects.count() >= 5
 
 
+@guard
 def test_the_second_factor_is_asked_and_changing_it_asks_the_directory_again(sign_in, client, later, settings):
     secret = generate_totp_secret()
     TOTP.activate(account("tanto"), secret)
@@ -118,6 +122,7 @@ def test_the_second_factor_is_asked_and_changing_it_asks_the_directory_again(sig
     assert not Authenticator.objects.filter(type=Authenticator.Type.TOTP).exists()
 
 
+@guard
 @pytest.mark.parametrize("fault", ["away", "other authority", "other authority, starttls", "other name", "reader"])
 def test_a_directory_that_is_down_or_not_trusted_is_named_and_the_administrator_gets_in(
     fault, server, settings, sign_in, client, tmp_path

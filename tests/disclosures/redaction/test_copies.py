@@ -13,6 +13,7 @@ from django.urls import reverse
 from lxml import html
 from PIL import Image
 
+from common import scratch
 from disclosures.appeals.decisions import Part
 from disclosures.appeals.services.hearing import redecide_appeal
 from disclosures.cases.services.erasing import erase_request
@@ -291,14 +292,21 @@ class TestSubmitted:
         assert executed(fresh(document).outcome, FitCopy(second.digest), on=LATER).copies.get() == second
 
 
-@pytest.mark.sweep
-@pytest.mark.both_engines
+@pytest.fixture
+def own_scratch(monkeypatch):
+    """The place of this test's temporary folders. Tests in other processes leave the same words in theirs."""
+    with tempfile.TemporaryDirectory() as name:  # `tmp_path` is too long for the sockets in them
+        monkeypatch.setattr(scratch, "_MEMORY", Path(name))
+        monkeypatch.setattr(scratch, "_system_folder", lambda: Path(name))
+        yield Path(name)
+
+
+@pytest.mark.postgresql_sweep
 @pytest.mark.django_db(transaction=True)
-def test_after_the_erasure_nothing_holds_a_marked_word(settings, tmp_path):
+def test_after_the_erasure_nothing_holds_a_marked_word(settings, tmp_path, own_scratch):
     settings.STORAGES = settings.STORAGES | {
         "files": settings.STORAGES["files"] | {"OPTIONS": {"location": tmp_path / "s"}}
     }
-    scratch = [Path(tempfile.gettempdir()), Path("/dev/shm")]
     document, maker, checker, _ = a_submitted_copy()
     copy = approve(document, checker)
     executed(disclosed(document), FitCopy(copy.digest), fee=0)
@@ -314,7 +322,7 @@ def test_after_the_erasure_nothing_holds_a_marked_word(settings, tmp_path):
     assert "原本のファイル　1件" in case.erasure.items
     kept = {path.name for path in (tmp_path / "s").rglob("*") if path.is_file()}
     assert kept == set(StoredFile.objects.filter(purpose="issued-paper").values_list("digest", flat=True))  # 消去証明
-    left = [path for root in scratch for path in root.glob("nerima-scratch-*/**/*") if path.is_file()]
+    left = [path for path in own_scratch.rglob("*") if path.is_file()]
     (tmp_path / "backup").mkdir()
     parts = backed_up(tmp_path / "backup") | exported(tmp_path / "b.zip", "--open-sealed")
     parts |= {"database": whole_database().encode()} | {str(path): path.read_bytes() for path in left}

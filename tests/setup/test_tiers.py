@@ -16,6 +16,7 @@ from tests.tiers import ENGINES, POSTGRESQL, QUICK, SLOW, SQLITE, SWEEP, marks_o
 
 GUARDS = (
     "organization/test_access_matrix.py",
+    "organization/test_other_departments.py",
     "organization/test_permission_walk.py",
     "public/test_nothing_secret.py",
     "search/test_every_text.py",

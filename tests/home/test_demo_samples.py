@@ -27,10 +27,11 @@ from home.demo.loading import finish
 from home.first_run.open_settings import SETTINGS
 from home.inbox import by_department, inbox_of
 from incidents.models import Incident, IncidentStatus
-from organization.models import User, Ward
+from organization.models import User
 from printing import sheets
 from printing.models import SheetLayout
 from records.contracts.yearly_contracts import contracts_of
+from records.demo.demo import load_ward
 from records.models import Proposal, Survey, SurveyStatus
 from records.papers.sheets import PAPER
 from records.sheets.kinds import KINDS
@@ -49,9 +50,13 @@ from web.tasks import TaskSource
 from web.tasks.queries import dues
 
 pytestmark = pytest.mark.django_db
-ROLES = ["shuno-tanto", "shuno-kacho", "zeimu-tanto", "kokai-tanto", "shingikai", "kansa", "kanri"]
-# April 1, which is a Sunday too; March 31 at the end of a term; a New Year holiday; a leap day; ten years on.
-OTHER_DAYS = ["2029-04-01", "2028-03-31", "2027-01-02", "2028-02-29", "2036-06-15"]
+ROLES = [
+    "shuno-tanto", "shuno-kacho", "zeimu-tanto", "kokai-tanto", "kokai-kacho", "joho-tanto", "shingikai", "kansa",
+    "kanri",
+]  # fmt: skip
+MACHINES_DAY = "machine"
+# April 1, which is a Sunday too; March 31 at the end of a term; the year's closure; a leap day; ten years on.
+OTHER_DAYS = [MACHINES_DAY, "2029-04-01", "2028-03-31", "2027-12-29", "2027-01-02", "2028-02-29", "2036-06-15"]
 # What the homes of release 6a52bf1f list on its demo, loaded on that day. `gone` says why a task is no longer there.
 RELEASED_TASKS = Path(__file__).with_name("6a52bf1f-tasks.tsv")
 RECORDED_ON = date(2027, 1, 2)
@@ -67,10 +72,16 @@ MOST_DAYS_LATE = 10  # the last working day before the longest closure
 def today(request, monkeypatch, settings, tmp_path):
     """The day of loading, with the ward of the papers in the database."""
     settings.HISTORY_ANCHOR = tmp_path / "anchor.txt"
-    copy_ward("nerima")
-    if request.param:
+    if request.param == MACHINES_DAY:
+        request.getfixturevalue("true_clock")
+    elif request.param:
         now, ahead = timezone.now, date.fromisoformat(request.param) - timezone.localdate()
         monkeypatch.setattr(timezone, "now", lambda: now() + ahead)
+    if request.param:
+        load_ward("nerima")  # The copy was loaded on the tests' day.
+        end_transaction()
+    else:
+        copy_ward("nerima")
     return timezone.localdate()
 
 
@@ -163,10 +174,8 @@ def check_an_ordinary_morning(today):
     assert [setting.title for setting in SETTINGS if setting.lacks().exists()] == []
     misfits = misfit_queries.of_user(User.objects.get(username="kokai-tanto"), today, {})
     assert [misfit.title for misfit in misfits if misfit.since and misfit.rule.is_legal_duty] == []
-    # Only here are the papers loaded on another day than the samples, and what they leave open ages meanwhile.
-    papers_loaded_on = timezone.localdate(Ward.history.earliest().history_date)
     for user in User.objects.all():
-        late = [row for row in tasks_on_home(user, today) if row.days < 0 and row.task.since != papers_loaded_on]
+        late = [row for row in tasks_on_home(user, today) if row.days < 0]
         assert [row.task.title for row in late if row.days < -MOST_DAYS_LATE] == [], user
         assert len(late) <= 3, (user, [row.task.title for row in late])
 

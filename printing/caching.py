@@ -8,7 +8,7 @@ from collections.abc import Callable, Iterable, Iterator, Sequence
 from contextlib import contextmanager, suppress
 from contextvars import ContextVar
 from dataclasses import dataclass, field
-from datetime import datetime
+from datetime import UTC, datetime
 from functools import cache
 from hashlib import sha256
 from importlib.metadata import version
@@ -17,7 +17,6 @@ from typing import IO, Any, cast
 
 from django.conf import settings
 from django.core.cache import caches
-from django.utils import timezone
 
 from common import scratch
 from common.contexts import set_to
@@ -110,7 +109,7 @@ def keep(key: str, content: bytes) -> None:
                 file.write(content)
         else:
             caches[CACHE].set(key, content)
-            tidy(timezone.now())
+            tidy(datetime.now(UTC))  # the clock by which the files are dated
 
 
 def tidy(now: datetime) -> None:

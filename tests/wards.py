@@ -7,10 +7,12 @@ import pickle
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from copy import deepcopy
+from datetime import UTC, datetime, timedelta
 from functools import cache, partial
 from itertools import count
 from pathlib import Path
 from typing import TypeVar
+from unittest.mock import patch
 
 import pytest
 from django.conf import settings
@@ -52,18 +54,21 @@ def add_samples() -> None:
 
 
 def _load_and_keep(name: str, path: Path) -> None:
-    load_ward(name)
-    end_transaction()  # a copy that is read before the commit would have a trail without its chain
+    # Every run begins at the same moment, and a later one must find the kept rows in its past.
+    behind = datetime.now(UTC) - clock.START + timedelta(hours=1)
+    with patch.object(timezone, "now", lambda: datetime.now(UTC) - behind):
+        load_ward(name)
+        end_transaction()  # a copy that is read before the commit would have a trail without its chain
     path.write_bytes(pickle.dumps(rows.read()))
 
 
 @cache
 def _state() -> str:
-    """Of everything that a loading reads, the day and the clock among it."""
+    """Of everything that a loading reads, the day among it."""
     folders = [folder for folder in settings.BASE_DIR.iterdir() if folder.is_dir() and folder.name[0] != "."]
     paths = [path for folder in folders if folder.name not in NOT_THE_WARDS for path in folder.rglob("*")]
     files = [path for path in paths if path.is_file() and path.suffix != ".pyc"]
-    return digest([settings.BASE_DIR / "requirements.txt", *files], str(timezone.localdate()), clock.HOURS_BEHIND)
+    return digest([settings.BASE_DIR / "requirements.txt", *files], str(clock.DAY))
 
 
 @contextmanager

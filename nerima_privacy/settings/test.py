@@ -32,8 +32,8 @@ WHITENOISE_AUTOREFRESH = True
 STATIC_ROOT = BASE_DIR / "static"
 STATICFILES_DIRS = []
 
-# tests/clock.py keeps a run away from midnight. Here, because the processes that a test starts need the same day.
-if _behind := timedelta(hours=int(os.environ.get("TEST_HOURS_BEHIND", 0))):
+# tests/clock.py chooses the tests' day. Here, because the processes that a test starts need the same day.
+if _behind := timedelta(hours=float(os.environ.get("TEST_HOURS_BEHIND", 0))):
 
     def _now() -> datetime:
         return datetime.now(UTC) - _behind

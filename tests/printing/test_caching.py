@@ -1,8 +1,7 @@
 """印刷のひかえ: what was printed is kept for its time, and no longer."""
 
 import os
-
-from django.utils import timezone
+import time
 
 from printing import caching
 
@@ -12,7 +11,7 @@ def test_a_print_that_nobody_asks_for_again_goes_with_the_first_new_one_after_it
     settings.CACHES = {**settings.CACHES, caching.CACHE: kept}
     caching.keep("once", b"%PDF")
     (file,) = tmp_path.iterdir()
-    then = timezone.now().timestamp() - kept["TIMEOUT"] - 60
+    then = time.time() - kept["TIMEOUT"] - 60
     os.utime(file, (then, then))
     caching.keep("new", b"%PDF")
     assert (caching.find("once"), caching.find("new")) == (None, b"%PDF")

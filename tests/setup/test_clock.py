@@ -1,27 +1,25 @@
-"""The tests' clock: whenever a run starts, its day stays the same for eight hours, in every process."""
+"""The tests' clock: every process of a run is on one fixed day, whatever the machine's date."""
 
-from datetime import UTC, datetime, timedelta
+from datetime import timedelta
 
 from django.utils import timezone
 
+from common.working_days import is_closed
 from tests import clock
 from tests.elsewhere import manage
 
 
-def test_a_run_has_eight_hours_until_midnight_whenever_it_starts():
-    for minutes in range(0, 24 * 60 + 1, 10):
-        start = datetime(2030, 3, 31, tzinfo=UTC) + timedelta(minutes=minutes, seconds=-1)
-        shown = start - timedelta(hours=clock.hours_behind(start))
-        assert shown <= start
-        assert timezone.localdate(shown) == timezone.localdate(shown + timedelta(hours=8))
+def test_the_usual_day_is_an_ordinary_working_day():
+    week = [clock.USUAL_DAY + timedelta(days=days) for days in range(-7, 8)]
+    assert [day for day in week if is_closed(day)] == [day for day in week if day.weekday() >= 5]
+    assert clock.USUAL_DAY.weekday() == 2
 
 
-def test_this_process_reads_the_clock_that_is_set_back():
-    assert round((datetime.now(UTC) - timezone.now()) / timedelta(hours=1)) == int(clock.HOURS_BEHIND)
+def test_this_process_is_on_that_day():
+    assert timezone.localdate() == clock.DAY
 
 
-def test_a_command_that_a_test_starts_reads_it_too(tmp_path):
-    script = "from django.utils import timezone; print(timezone.now().isoformat())"
-    _, said, complaint = manage({"VAR_DIR": str(tmp_path), clock.VARIABLE: "23"}, "shell", "-v", 0, "-c", script)
-    assert said, complaint
-    assert round((datetime.now(UTC) - datetime.fromisoformat(said.strip())) / timedelta(hours=1)) == 23
+def test_a_command_that_a_test_starts_is_on_that_day_too(tmp_path):
+    script = "from django.utils import timezone; print(timezone.localdate())"
+    _, said, complaint = manage({"VAR_DIR": str(tmp_path)}, "shell", "-v", 0, "-c", script)
+    assert said.strip() == str(clock.DAY), complaint

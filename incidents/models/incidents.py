@@ -41,6 +41,13 @@ from records.models.proposals import ShownState
 
 MY_NUMBER_OR_SERIOUS = Q(has_my_number=True) | Q(is_serious=True)
 HARMS = {"leakage": "漏えい", "loss": "滅失", "damage": "毀損"}
+# The facts that the office may mark as 調査中, by the key of the section that prints them.
+INVESTIGABLE = {
+    "persons": "件数・人数",
+    "data_items": "個人情報の項目",
+    "cause": "原因",
+    "secondary_damage": "二次被害",
+}
 _ATTACKS = (Channel.INTRUSION, Channel.RANSOMWARE)
 
 
@@ -170,6 +177,8 @@ class Incident(CountedSaves, DepartmentScoped, TrackedModel, HasPage):
     remarks = models.TextField("その他参考となる事項", blank=True, validators=[long_text])
     secondary_damage = models.CharField("二次被害", max_length=12, choices=SecondaryDamage, blank=True)
     secondary_damage_note = models.TextField("二次被害の内容", blank=True, validators=[reason_text])
+    # Keys of INVESTIGABLE, with commas. A mark counts only while its field is blank.
+    investigated = models.CharField("調査中の項目", max_length=60, blank=True, default="", editable=False)
     activity = models.ForeignKey(
         "registry.Activity", models.PROTECT, null=True, blank=True, related_name="incidents", verbose_name="業務"
     )
@@ -223,6 +232,7 @@ class Incident(CountedSaves, DepartmentScoped, TrackedModel, HasPage):
     contact = models.TextField("問合せ先", blank=True, validators=[reason_text])
     telephone = models.CharField("問合せ先の電話番号", max_length=100, blank=True)
     warns_of_fraud = models.BooleanField("不審な電話等への注意喚起", null=True, blank=True)  # null: not chosen
+    asks_deletion = models.BooleanField("受信したメールの削除のお願い", default=False, editable=False)
     # False: `summary` came from a published table, or from a release that published it.
     has_private_note = models.BooleanField("報告の内容は内部用", default=False, editable=False)
     cancel_reason = models.TextField("取消の理由", blank=True, validators=[reason_text])
@@ -230,7 +240,7 @@ class Incident(CountedSaves, DepartmentScoped, TrackedModel, HasPage):
     token = models.UUIDField("送信票", unique=True, editable=False)
     source_note = models.CharField("出典・注記", max_length=300, blank=True)
 
-    CODE_LISTS = {"closed_under": dict(Law.choices)}
+    CODE_LISTS = {"closed_under": dict(Law.choices), "investigated": INVESTIGABLE}
 
     objects = IncidentQuerySet.as_manager()
 

@@ -94,6 +94,8 @@ class Statement(Dispatched, CountedSaves, SealableRow, FrozenOnceIssued):
     issued_on = models.DateField("発出日", null=True, blank=True)
     # A notice's `reach` and `recipients`. Earlier releases also kept facts here, which are a FactRecord's now.
     coverage = models.JSONField("通知・報告の範囲", null=True, blank=True, editable=False)
+    # Of a 続報: by the name of a changed fact, whether the office has ticked its row (incidents.audiences.sequels).
+    change_rows = models.JSONField("続報に記載する変更", null=True, blank=True, editable=False)
     # The sheet as it went out.
     file = models.ForeignKey(
         StoredFile, models.PROTECT, null=True, blank=True, related_name="+", verbose_name="発出した書類"

@@ -10,6 +10,7 @@ from common.validators import reason_text
 from files.models import StoredFile
 from history.models import TrackedModel
 from history.removal import InUseQuerySet
+from incidents.models.choices import ActorKind
 from incidents.models.incidents import Incident
 
 
@@ -79,13 +80,17 @@ class Telling(TrackedModel):
     by_whom = models.CharField(
         "実施者", max_length=80, blank=True, help_text="職名か課名。氏名は入力しないでください。"
     )
+    # Asked where a contractor is involved. Empty: nobody has said.
+    made_by = models.CharField("実施主体", max_length=16, choices=ActorKind, blank=True, default="")
     means = models.CharField("方法", max_length=12, choices=Means, blank=True)
     persons = models.PositiveIntegerField("通知した人数", null=True, blank=True)
     # Empty: it counts nobody. The line of an issued notice is empty too, unless it corrects that paper's number.
     reach = models.CharField("本人通知の区分", max_length=12, choices=Reach, blank=True, default="")
     asked = models.TextField("依頼事項", blank=True, validators=[reason_text])
     note = models.TextField("内容", blank=True, validators=[reason_text])
+    # The line that the office has ticked or written for outsiders. Without one, no such paper tells of this row.
     public_text = models.TextField("対外的な文", blank=True, default="", validators=[reason_text])
+    is_worded = models.BooleanField("対外的な文を確認済み", default=False, editable=False)
     letter = models.ForeignKey(
         StoredFile, models.PROTECT, null=True, blank=True, related_name="+", verbose_name="送付文書"
     )

@@ -232,6 +232,7 @@ class LawPart:
     questions: Sequence[Question]
     not_asked: str = ""
     is_binding: bool = True
+    lacks_its_data: bool = False  # 番号法, after 特定個人情報「含まない」
 
     @property
     def heading(self) -> str:
@@ -239,11 +240,9 @@ class LawPart:
         return str(self.law.label) if self.is_binding else "法の適用範囲"
 
     @property
-    def is_denied(self) -> bool:
-        """Whether the facts deny every head, and no answer differs from them."""
-        replies = {question.suggestion.reply for question in self.questions}
-        replies |= {question.reply for question in self.questions if question.answer}
-        return replies == {DutyReply.NO}
+    def is_ruled_out(self) -> bool:
+        """Whether its heads are neither asked nor listed. One that was found to apply keeps them all in view."""
+        return self.lacks_its_data and not self.found
 
     @property
     def found(self) -> list[Head]:
@@ -303,7 +302,8 @@ def part_of(law: Law, incident: Incident, known_on: date, read: Asked) -> LawPar
     asked = [head for head in enacted if names_care or not head.by_ordinance]
     left_out = "、".join(head.article for head in enacted if head not in asked)
     words = f"{left_out}は、条例要配慮個人情報を定める条例がないため対象外です。" if left_out else ""
-    return LawPart(law, [_question(head, incident, read) for head in asked], words)
+    lacks_its_data = law == Law.MY_NUMBER and incident.has_my_number is False
+    return LawPart(law, [_question(head, incident, read) for head in asked], words, lacks_its_data=lacks_its_data)
 
 
 def _question(head: Head, incident: Incident, read: Asked) -> Question:

@@ -41,6 +41,7 @@ from incidents.models.statements import DUTY_PAPERS, disposed_incidents
 
 _FIRST_LAW = min(head.first for head in HEADS)
 _OUTGROWN = "通知しないと判断した後に、本人の数または項目が増えたか、本人が特定されました。"
+_NO_MY_NUMBER = "特定個人情報を含まないことの確認"
 Covered = Sequence[tuple[Statement, Coverage]]  # in the order of their sending
 Entry = tuple[date, int, Coverage]  # its day, and its place in the order of entry
 
@@ -159,6 +160,16 @@ class Duties:
         return [*self.questions, *self.strays]
 
     @property
+    def ruled_out(self) -> list[Question]:
+        """The questions that one fact denies together. Like any other, they are settled only by an answer."""
+        return [question for part in self.laws if part.is_ruled_out for question in part.questions]
+
+    def names_of(self, heads: Iterable[Head]) -> list[str]:
+        """Return their articles, and one name for all that are ruled out."""
+        ruled_out = [question.head for question in self.ruled_out]
+        return list(dict.fromkeys(_NO_MY_NUMBER if head in ruled_out else head.article for head in heads))
+
+    @property
     def found(self) -> list[Head]:
         """The heads that were found to apply."""
         return [question.head for question in self.answerable if question.reply == DutyReply.YES]
@@ -231,7 +242,7 @@ class Duties:
             articles = "、".join(question.head.article for question in overtaken)
             found.append(f"事故の変更に伴う再判定（{articles}）")
         if self.unsettled:
-            articles = "、".join(question.head.article for question in self.unsettled)
+            articles = "、".join(self.names_of(question.head for question in self.unsettled))
             found.append(f"報告義務の判定（{articles}）")
         found += [deadline.title for deadline in self.running]
         if self.lacks_guideline_report:

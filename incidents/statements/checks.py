@@ -250,8 +250,10 @@ def require_owed(incident: Incident, kind: str, law: str, *, is_voluntary: bool 
 
 def undecided_heads(statement: Statement, on: date) -> HeadsUndecided | None:
     """The refusal of a 確報 that cannot go out yet."""
-    heads = duties_of(statement.incident, on).undecided if statement.kind == StatementKind.FINAL else []
-    return HeadsUndecided([head.article for head in heads]) if heads else None
+    if statement.kind != StatementKind.FINAL:
+        return None
+    duties = duties_of(statement.incident, on)
+    return HeadsUndecided(duties.names_of(duties.undecided)) if duties.undecided else None
 
 
 def require_known(incident: Incident, paper_day: date) -> None:

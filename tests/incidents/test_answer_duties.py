@@ -147,11 +147,38 @@ def test_a_no_needs_its_reason_and_what_was_typed_stays(office, incident):
 
 def test_a_no_that_the_facts_say_themselves_takes_their_reason(office):
     incident = known(has_my_number=False)
-    heads = [f"mynumber-{number}" for number in (1, 2, 3, 4)]
-    given = typed(office, incident, **{f"reply_{code}": "no" for code in heads})
-    assert office.post(url(incident), given).status_code == 303
-    answers = DutyAnswer.objects.filter(head__in=heads)
-    assert list(answers.values_list("reply", "reason")) == [("no", "特定個人情報を含みません。")] * 4
+    released = {"lock": incident.lock, "reply_mynumber-1": "no"}
+    assert office.post(url(incident), released).status_code == 303
+    assert DutyAnswer.objects.values_list("head", "reply", "reason").get() == (
+        "mynumber-1",
+        "no",
+        "特定個人情報を含みません。",
+    )
+
+
+def test_the_heads_of_my_number_are_not_asked_while_none_is_included(office):
+    def is_listed(incident):
+        pages = (url(incident), tab_url(incident, "duties"))
+        texts = [*(office.get(page).text for page in pages), "".join(duties_of(incident, today).open_points)]
+        return ["特定個人情報の規則第2条第3号" in text for text in texts]
+
+    today = timezone.localdate()
+    incident = answered(known(), DAY, mynumber_3="unknown")
+    assert is_listed(incident) == [True] * 3
+    incident = edited(incident, "2名分", has_my_number=False)
+    assert (is_listed(incident), bool(duties_of(incident, today).open_points)) == ([False] * 3, True)
+    assert office.post(url(incident), typed(office, incident)).status_code == 303
+    incident.refresh_from_db()
+    assert duties_of(incident, today).is_free
+    incident = edited(incident, "2名分", has_my_number=True)
+    assert (is_listed(incident), duties_of(incident, today).lacks_guideline_report) == ([True] * 3, True)
+
+
+def test_a_head_of_my_number_that_was_found_to_apply_stays_against_the_facts(office):
+    incident = edited(answered(known(has_my_number=True), DAY, mynumber_1="yes"), "2名分", has_my_number=False)
+    given = typed(office, incident)
+    assert (given["reply_mynumber-1"], office.post(url(incident), given).status_code) == ("yes", 303)
+    assert [head.code for head in found_heads(incident)] == ["mynumber-1"]
 
 
 def test_a_refused_answer_leaves_none_of_the_others(incident):

@@ -15,6 +15,9 @@ from incidents.models import DutyReply, Incident, NoticeExemption
 from web.forms import CaseForm, day_box, text_box
 
 _STRAY = "「該当」と判定されていますが、この発覚日と所管では対象外の号です。事故または判定を修正してください。"
+_NO_MY_NUMBER = "特定個人情報を含まないため、いずれの号も「非該当」とします。含む場合は、先に事故を編集してください。"
+# Tells the page, which says so, from a released POST, which answers only the heads that it names.
+_RULES_OUT = "rules_out_my_number"
 
 
 class Part(NamedTuple):
@@ -39,7 +42,12 @@ class AnswerDutiesForm(CaseForm):
         self.optional_notes = {"reportable_reason": "日を入力する場合は必須"}
         if not for_office:
             del self.fields["reportable_on"], self.fields["reportable_reason"]
-        for question in duties.answerable:
+        # A program may still answer a head that the page no longer asks.
+        self.unasked = [question for question in duties.ruled_out if f"reply_{question.head.code}" not in self.data]
+        self.asked = [question for question in duties.answerable if question not in self.unasked]
+        if self.unasked:
+            self.fields[_RULES_OUT] = forms.BooleanField(widget=forms.HiddenInput, required=False, initial=True)
+        for question in self.asked:
             article, code = question.head.article, question.head.code
             self.fields[f"reply_{code}"] = forms.ChoiceField(
                 label=f"{article}　{question.words}",
@@ -68,18 +76,19 @@ class AnswerDutiesForm(CaseForm):
     def parts(self) -> Iterator[Part]:
         """The questions of each law, and behind them what was found to apply though it is not asked."""
         for law in self.duties.laws:
-            yield Part(law.law, law.heading, law.not_asked, self._boxes(law.questions))
+            words = _NO_MY_NUMBER if law.is_ruled_out else law.not_asked
+            yield Part(law.law, law.heading, words, self._boxes(law.questions))
         if self.duties.strays:
             yield Part("strays", "対象外の号", _STRAY, self._boxes(self.duties.strays))
 
     def _boxes(self, questions: Iterable[Question]) -> list[tuple[BoundField, BoundField]]:
-        codes = [question.head.code for question in questions]
+        codes = [question.head.code for question in questions if question in self.asked]
         return [(self[f"reply_{code}"], self[f"reason_{code}"]) for code in codes]
 
     def clean(self) -> dict[str, Any]:
         """A reason for each 「非該当」 (that of the facts, where they say so, too), and a reply for each reason."""
         given: dict[str, Any] = super().clean() or self.cleaned_data
-        for question in self.duties.answerable:
+        for question in self.asked:
             code, article = question.head.code, question.head.article
             reply, reason = given.get(f"reply_{code}"), given.get(f"reason_{code}")
             if reply and question.answer and reply != question.answer.reply and reason == question.answer.reason:
@@ -98,9 +107,11 @@ class AnswerDutiesForm(CaseForm):
         given = self.cleaned_data
         answers = {
             code: (DutyReply(given[f"reply_{code}"]), given[f"reason_{code}"])
-            for code in (question.head.code for question in self.duties.answerable)
+            for code in (question.head.code for question in self.asked)
             if given[f"reply_{code}"]
         }
+        if given.get(_RULES_OUT):
+            answers |= {question.head.code: question.suggestion for question in self.unasked if not question.is_settled}
         is_asked = "reportable_on" in given and "reportable_on" in self.data
         reportable = (given["reportable_on"], given["reportable_reason"]) if is_asked else None
         return {"answers": answers, "lock": given["lock"], "reportable": reportable}

@@ -24,9 +24,11 @@ class SettleIncidentForm(CloseIncidentForm):
         super().__init__(*args, incident=incident, **kwargs)
         for name in self.fields.keys() & {"measures", "reason"}:
             self.fields[name].widget.attrs["rows"] = 2
-        if "due_on" in self.fields:
-            self.fields["due_on"].help_text = ""
-            self.optional_notes = self.optional_notes | {"due_on": ""}
+        for name in self.fields.keys() & {"due_on", "done_on"}:
+            self.fields[name].help_text = ""
+        if "measures" in self.fields:  # its days stand beside it
+            self.fields["due_on"].label = "期限"
+            self.fields["done_on"].label = "完了日"
         self.fields["lock"] = forms.IntegerField(widget=forms.HiddenInput)
         self.fields["publication"] = forms.CharField(widget=forms.HiddenInput, required=False)
         self.fields["public_summary"] = text_box(

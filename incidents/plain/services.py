@@ -49,11 +49,12 @@ def settle_incident(
     measures: str = "",
     due_on: date | None = None,
     reason: str = "",
+    done_on: date | None = None,
 ) -> Incident:
     """Take each step of the ordinary way, with every head answered 非該当.
 
     `publication` is the way that the user was shown, and `cause` a rewording of the department's.
-    The last three arguments are those of `close_incident`.
+    The last four arguments are those of `close_incident`.
     Raises NotPlain, OtherPolicy, StaleEdit, NamesStaff and LooksLikeName.
     """
     incident = locked(incident, actor, "settle_incident")
@@ -90,4 +91,6 @@ def settle_incident(
             actor=actor,
         )
         require_public_words(incident, names_checked=names_checked)
-    return close_incident(incident, measures=measures, due_on=due_on, reason=reason, on=on, actor=actor)
+    return close_incident(
+        incident, measures=measures, due_on=due_on, done_on=done_on, reason=reason, on=on, actor=actor
+    )

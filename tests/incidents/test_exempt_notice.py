@@ -110,7 +110,10 @@ def test_a_measure_that_is_done_already_is_nobodys_task(incident, office):
     for day in ("R2.4.1", "2099-01-01"):
         assert "done_on" in office.post(url(incident), given | {"done_on": day}).context["form"].errors
     assert office.post(url(incident), given | {"done_on": str(DAY)}).status_code == 303
-    assert incident.measures.get().done_on == DAY
+    again = boxes(office, url(incident))
+    assert "due_on" in office.post(url(incident), again | {"measure": "掲載"}).context["form"].errors
+    assert office.post(url(incident), again).status_code == 303
+    assert incident.measures.values_list("due_on", "done_on").get() == (None, DAY)
     assert not incident.measures.promised().exists()
 
 

@@ -219,6 +219,18 @@ def test_closing_takes_a_reason_for_no_measures_and_a_day_for_undated_ones(offic
     assert undated.measures.get().due_on == SOON
 
 
+def test_a_measure_that_is_done_needs_no_deadline_at_the_closing(office):
+    incident = small_case()
+    measures.edit_measures(incident, values={"text": TEXT}, **BY)
+    substitute = Measure(incident=incident, text="掲示する", is_substitute=True).save_as(SYSTEM, action="exempt_notice")
+    url = reverse("close_incident", args=[incident.pk])
+    done = boxes(office, url) | {"done_on": str(KNOWN)}
+    assert list(office.post(url, done).context["form"].errors) == ["due_on"]  # of the substitute
+    assert office.post(url, done | {"due_on": str(SOON)}).status_code == 303
+    assert incident.measures.in_use().values_list("due_on", "done_on").get() == (None, KNOWN)
+    assert list(incident.measures.promised().filter(due_on=SOON)) == [substitute]
+
+
 def test_a_post_without_fields_closes_or_is_refused_as_released(office):
     for incident, status in ((small_case(), "closed"), (known(), "open")):
         assert office.post(reverse("close_incident", args=[incident.pk])).status_code == 303

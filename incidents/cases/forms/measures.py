@@ -12,7 +12,11 @@ from incidents.models import Incident, Measure
 from organization.models import Department
 from web.forms import CaseForm, day_box, text_box
 
-_NO_DAY = "再発防止策の期限を入力してください。"
+_NO_DAY = "再発防止策の期限を入力してください。実施済みの場合は、完了日を入力します。"
+_BOTH_DAYS = (
+    "期限と完了日は、どちらか一方を入力してください。"
+    "一部だけが実施済みの場合は、事故のページの「再発防止策」で1件ずつ登録します。"
+)
 _IF_REPORTED = {"reason": "外部に報告した再発防止策の場合は必須"}
 
 
@@ -90,34 +94,42 @@ class ReportMeasureForm(CaseForm):
 
 
 class CloseIncidentForm(CaseForm):
-    """事故の終了: asks for measures where there are none, and for a day where one has none."""
+    """事故の終了: asks for measures where there are none, and for a 期限 or a 完了日 where one has neither."""
 
     optional_notes = {
         "measures": "定めない場合は、その理由が必須",
-        "due_on": "再発防止策がある場合は必須",
+        "due_on": "未実施の場合は必須",
+        "done_on": "実施済みの場合",
         "reason": "再発防止策がない場合は必須",
     }
 
     measures = text_box("再発防止策", required=False, help_text="1行に1つ。事故を報告した課の要対応に表示します。")
     due_on = day_box("再発防止策の期限", required=False, help_text="期限のない再発防止策と代替措置の期限になります。")
+    done_on = day_box("再発防止策の完了日", required=False, help_text="すべて実施済みであれば、期限は不要です。")
     reason = text_box("再発防止策を定めない理由", 2, required=False)
 
     def __init__(self, *args: Any, incident: Incident, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
         self.occurred_on = incident.occurred_on.start
         rows = list(incident.measures.filter(is_removed=False))
-        is_undated = any(not (row.due_on or row.done_on) for row in rows)
+        undated = [row for row in rows if not (row.due_on or row.done_on)]
+        self.has_undated_measure = any(not row.is_substitute for row in undated)
+        self.has_undated_substitute = any(row.is_substitute for row in undated)
         # What was typed is kept, also when somebody has entered a measure meanwhile.
         if not self.data.get("measures") and not all(row.is_substitute for row in rows):
-            self.fields = {"due_on": self.fields["due_on"]} if is_undated else {}
-        if is_undated:
+            asked = {"due_on": bool(undated), "done_on": self.has_undated_measure}
+            self.fields = {name: field for name, field in self.fields.items() if asked.get(name)}
+        if self.has_undated_substitute:
             self.fields["due_on"].required = "due_on" in self.data or not self.is_bound
 
     def clean(self) -> None:
         """Measures with their day, or the reason why there are none. A program may send no field at all."""
         given = self.cleaned_data
-        if given.get("measures") and given.get("due_on", True) is None:
+        needs_day = given.get("measures") or (self.has_undated_measure and "due_on" in self.data)
+        if needs_day and not any(given.get(name, True) for name in ("due_on", "done_on")):
             self.add_error("due_on", _NO_DAY)
+        if given.get("due_on") and given.get("done_on") and not self.has_undated_substitute:
+            self.add_error("done_on", _BOTH_DAYS)
         if given.get("due_on") and self.occurred_on and given["due_on"] < self.occurred_on:
             self.add_error("due_on", "再発防止策の期限は、事故の発生日以降の日にしてください。")
         if "measures" in self.data and given.get("measures") == given.get("reason") == "":

@@ -19,10 +19,11 @@ from incidents.cases.alerts import alert_it, alert_office
 from incidents.cases.contractors import contract_of, require_one_company
 from incidents.cases.figures import Figure
 from incidents.cases.services.items import count_item_change
-from incidents.cases.services.measures import edit_measures
+from incidents.cases.services.measures import edit_measure, edit_measures
 from incidents.cases.services.receipts import save_numbered
 from incidents.cases.services.rows import count, locked, name_departments
 from incidents.cases.sharing import Shared
+from incidents.cases.stamps import stamp
 from incidents.duties.services.tellings import edit_tellings
 from incidents.duties.standing import duties_of
 from incidents.models import Counted, Incident, IncidentStatus, SpreadStatus
@@ -171,10 +172,18 @@ def accept_incident(incident: Incident, *, actor: Actor) -> Incident:
 
 @transaction.atomic
 def close_incident(
-    incident: Incident, *, on: date, actor: Actor, measures: str = "", due_on: date | None = None, reason: str = ""
+    incident: Incident,
+    *,
+    on: date,
+    actor: Actor,
+    measures: str = "",
+    due_on: date | None = None,
+    reason: str = "",
+    done_on: date | None = None,
 ) -> Incident:
     """事故の終了 with further `measures`, one a line, or the `reason` for none. `due_on`: for those without a day.
 
+    With `done_on` those are done and get no 期限; it says nothing of what is done in place of the notice.
     Raises StillOpen while the cause, a figure or a department is missing, a head of the law is not answered, a report
     is owed, or the persons are neither told nor is that excused.
     """
@@ -189,7 +198,11 @@ def close_incident(
     if missing:
         raise StillOpen(missing)
     for line in filter(str.strip, measures.splitlines()):
-        edit_measures(incident, values={"text": line.strip(), "due_on": due_on}, on=on, actor=actor)
+        days = {"done_on": done_on} if done_on else {"due_on": due_on}
+        edit_measures(incident, values={"text": line.strip(), **days}, on=on, actor=actor)
+    if done_on:
+        for row in incident.measures.in_use().filter(due_on=None, done_on=None):
+            edit_measure(row, values={"done_on": done_on}, on=on, lock=stamp(row), actor=actor)
     for row in incident.measures.filter(is_removed=False, due_on=None, done_on=None) if due_on else ():
         row.store_as(actor, action="edit_measure", due_on=due_on)
     incident.owes_updates = any(paper_updates(incident, duties))

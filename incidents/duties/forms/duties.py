@@ -158,7 +158,8 @@ class ExemptNoticeForm(CaseForm):
         """What the boxes show."""
         task = incident.measures.filter(is_substitute=True, is_removed=False, text=incident.substitute_measure).first()
         return {
-            "due_on": task and (task.due_on or task.done_on),
+            "due_on": task and task.due_on,
+            "done_measure": task and task.done_on and task.text,
             "exemption": incident.notice_exemption,
             "persons": incident.exempt_persons,
             "measure": incident.substitute_measure,
@@ -173,9 +174,10 @@ class ExemptNoticeForm(CaseForm):
         return measure
 
     def clean(self) -> None:
-        """A day for the measure. A released POST sends none."""
+        """A day for a measure that is not done. A released POST sends none."""
         given = self.cleaned_data
-        is_to_do = given.get("exemption") and given.get("measure") and not self.data.get("done_on")
+        is_done = self.data.get("done_on") or given.get("measure") == self.initial.get("done_measure")
+        is_to_do = given.get("exemption") and given.get("measure") and not is_done
         if is_to_do and "due_on" in self.data and not given.get("due_on", True):
             self.add_error("due_on", "通知に代わる措置の期限か、実施した日を入力してください。")
 

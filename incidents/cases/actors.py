@@ -21,8 +21,24 @@ _SYNONYMS = {
     ActorKind.RECIPIENT: ("外部提供先", "外部提供", "提供先", "提供先事業者", "外部提供の相手方", "外部提供の提供先"),
 }  # fmt: skip
 _BY_KEY = {name_key(word): kind for kind, words in _SYNONYMS.items() for word in words}
+_PARTNERS: dict[str, list[str]] = {
+    ActorKind.CONTRACTOR: [ActorKind.CONTRACTOR],
+    ActorKind.OPERATOR: [ActorKind.OPERATOR],
+    ActorKind.SUBCONTRACTOR: [ActorKind.CONTRACTOR, ActorKind.OPERATOR, ActorKind.SUBCONTRACTOR],
+    ActorKind.RECIPIENT: [ActorKind.RECIPIENT],
+}
 
 
 def named(words: str) -> ActorKind | None:
     """The kind that the words name, in any width; None for other words."""
     return _BY_KEY.get(name_key(words))
+
+
+def possible_makers(actor: str, *, names_contractor: bool = False) -> list[str]:
+    """Return who can have made a contact about an incident of this 発生元; nobody where only the ward is involved."""
+    partners = _PARTNERS.get(actor, [])
+    if names_contractor and actor in (ActorKind.WARD, ActorKind.RECIPIENT):
+        partners = [ActorKind.CONTRACTOR, ActorKind.OPERATOR, *partners]
+    if not partners:
+        return []
+    return [ActorKind.WARD, *partners]

@@ -33,7 +33,7 @@ class Migration(migrations.Migration):
         migrations.AddField(
             model_name='historicaltelling',
             name='made_by',
-            field=models.CharField(blank=True, choices=[('ward', '区直営'), ('contractor', '委託事業者'), ('operator', '指定管理者'), ('subcontractor', '再委託先'), ('recipient', '外部提供先')], default='', max_length=16, verbose_name='実施主体'),
+            field=models.CharField(blank=True, choices=[('ward', '区'), ('contractor', '委託事業者'), ('operator', '指定管理者'), ('subcontractor', '再委託先'), ('recipient', '外部提供先')], default='', max_length=16, verbose_name='実施主体'),
         ),
         migrations.AddField(
             model_name='incident',
@@ -58,6 +58,6 @@ class Migration(migrations.Migration):
         migrations.AddField(
             model_name='telling',
             name='made_by',
-            field=models.CharField(blank=True, choices=[('ward', '区直営'), ('contractor', '委託事業者'), ('operator', '指定管理者'), ('subcontractor', '再委託先'), ('recipient', '外部提供先')], default='', max_length=16, verbose_name='実施主体'),
+            field=models.CharField(blank=True, choices=[('ward', '区'), ('contractor', '委託事業者'), ('operator', '指定管理者'), ('subcontractor', '再委託先'), ('recipient', '外部提供先')], default='', max_length=16, verbose_name='実施主体'),
         ),
     ]

@@ -6,12 +6,16 @@ from typing import Self
 from django.db import models
 
 from common.fields import PartialDateField
+from common.municipality import localize_lazy
 from common.validators import reason_text
 from files.models import StoredFile
 from history.models import TrackedModel
 from history.removal import InUseQuerySet
 from incidents.models.choices import ActorKind
 from incidents.models.incidents import Incident
+
+# Who can have made a contact. 区直営 is a word for who runs a service, not for who called.
+MAKERS = dict(ActorKind.choices) | {ActorKind.WARD.value: localize_lazy("区")}
 
 
 class Audience(models.TextChoices):
@@ -68,7 +72,7 @@ class TellingQuerySet(InUseQuerySet):
 class Telling(TrackedModel):
     """知らせ: one body or all persons concerned, told once; the letter that went out is kept as it was."""
 
-    SHOWN_AT_CREATION = ("audience", "name", "told_on", "persons")
+    SHOWN_AT_CREATION = ("audience", "name", "told_on", "made_by", "persons")
 
     incident = models.ForeignKey(Incident, models.PROTECT, related_name="tellings", verbose_name="事故")
     audience = models.CharField("相手", max_length=20, choices=Audience)
@@ -81,7 +85,7 @@ class Telling(TrackedModel):
         "実施者", max_length=80, blank=True, help_text="職名か課名。氏名は入力しないでください。"
     )
     # Asked where a contractor is involved. Empty: nobody has said.
-    made_by = models.CharField("実施主体", max_length=16, choices=ActorKind, blank=True, default="")
+    made_by = models.CharField("実施主体", max_length=16, choices=MAKERS, blank=True, default="")
     means = models.CharField("方法", max_length=12, choices=Means, blank=True)
     persons = models.PositiveIntegerField("通知した人数", null=True, blank=True)
     # Empty: it counts nobody. The line of an issued notice is empty too, unless it corrects that paper's number.

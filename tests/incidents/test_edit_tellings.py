@@ -22,10 +22,12 @@ from incidents.models import Telling
 from organization.models import Role
 from organization.rules import NotPermitted
 from tests.files.conftest import SAMPLES
+from tests.incidents.desk_user import DeskUser
 from tests.incidents.factories import reported
 from tests.incidents.pages import boxes, signed_in
 from tests.organization.factories import DepartmentFactory, person
 from tests.wards import shared
+from tests.writes import rolled_back
 
 pytestmark = pytest.mark.django_db
 TODAY = date(2021, 12, 20)
@@ -103,6 +105,50 @@ def test_a_telling_is_put_right_but_its_letter_stays(incident, office):
     assert (telling.persons, telling.letter.name) == (35, "謝罪文.pdf")
     with pytest.raises(StaleEdit):
         edit_telling(telling, values=values(), on=TODAY, lock=lock, actor=SYSTEM)
+
+
+def test_a_contact_says_who_made_it_where_a_contractor_is_involved(incident, office):
+    assert "made_by" not in boxes(office, reverse("edit_tellings", args=[incident.pk]))
+    outsourced = reported(actor="contractor", occurred_on="R3.11.19")
+    url = reverse("edit_tellings", args=[outsourced.pk])
+    user = DeskUser(person(Role.OFFICE))
+    user.page = user.open(url)
+    offered = user.page.root.xpath("//input[@name='made_by'][not(@checked)]/..")
+    assert [label.text_content().strip() for label in offered] == ["区", "委託事業者"]
+    user.click("追加", status=422, audience="police", told_on="R3.12.3").click("追加", made_by="ward")
+    assert "実施主体：区\n" in office.get(tab_url(outsourced, "tellings")).text
+    history = user.open(tab_url(outsourced, "history")).root.xpath("normalize-space(//main)")
+    assert ("実施主体" in history, "区直営" in history) == (True, False)
+    released = {"audience": "police", "told_on": "R3.12.3"}
+    assert office.post(url, released).status_code == 303
+    first, second = outsourced.tellings.all()
+    edit = reverse("edit_telling", args=[outsourced.pk, first.pk])
+    assert office.post(edit, released | {"lock": stamp(first)}).status_code == 303
+    assert [row.made_by for row in outsourced.tellings.all()] == ["ward", ""]
+    edit = reverse("edit_telling", args=[outsourced.pk, second.pk])
+    assert office.post(edit, boxes(office, edit) | {"made_by": "contractor"}).status_code == 303
+    assert outsourced.tellings.last().made_by == "contractor"
+
+
+def test_a_line_for_outsiders_is_offered_again_once_what_it_could_say_has_changed(incident):
+    persons, state = a_telling(incident), a_telling(incident, audience="state")
+    for row in (persons, state):
+        row.store_as(SYSTEM, action="word_incident", public_text="連絡しました。", is_worded=True, is_commission=None)
+    for row, change, stays in (
+        (persons, {"audience": "police"}, False),
+        (persons, {"told_on": parse("R3.12.4")}, False),
+        (persons, {"means": "phone"}, False),
+        (persons, {"persons": 35}, False),
+        (persons, {"reach": ""}, False),
+        (persons, {"made_by": "contractor"}, False),
+        (persons, {"note": "謝罪のみ"}, False),
+        (state, {"is_commission": True}, False),
+        (state, {"report_kind": "prompt"}, False),
+        (persons, values(name="保護者", by_whom="副校長", asked="", is_commission=False), True),
+    ):
+        with rolled_back(change):
+            edited = edit_telling(row, values=change, on=TODAY, lock=stamp(row), actor=SYSTEM)
+            assert (bool(edited.public_text), edited.is_worded) == (stays, stays)
 
 
 def test_a_telling_is_taken_out_with_a_reason_and_its_letter_is_kept(incident, office):

@@ -4,14 +4,15 @@ from typing import Any
 
 from django import forms
 
-from common.explicit_answers import ask, was_asked
+from common.explicit_answers import ask, question, was_asked
 from files.forms import CheckedFileField
+from incidents.cases.actors import possible_makers
 from incidents.cases.forms.facts import day_box
 from incidents.cases.stamps import stamp
 from incidents.duties.services.tellings import TELLING_FIELDS
 from incidents.keeping import LETTER
-from incidents.models import Audience, Means, Reach, Telling
-from incidents.models.tellings import ReportKind
+from incidents.models import ActorKind, Audience, Incident, Means, Reach, Telling
+from incidents.models.tellings import MAKERS, ReportKind
 from web.forms import CaseForm, text_box
 
 MOST_PERSONS = 999_999_999
@@ -38,6 +39,7 @@ class EditTellingForm(CaseForm):
     told_on = day_box(
         "報告・通知日", required=True, help_text="判明している範囲で入力します。例：令和3年12月3日、令和3年12月"
     )
+    made_by = question("実施主体", MAKERS, required=False)
     by_whom = forms.CharField(
         label="実施者",
         required=False,
@@ -59,16 +61,29 @@ class EditTellingForm(CaseForm):
     note = text_box("内容", required=False)
     lock = forms.IntegerField(widget=forms.HiddenInput)
 
+    def __init__(self, *args: Any, incident: Incident, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        names_contractor = bool(incident.outsourcing_id or incident.partner_id)
+        makers = possible_makers(incident.actor, names_contractor=names_contractor)
+        if stored := self.initial.get("made_by"):  # it can be put right after the 発生元 was
+            makers = [*makers, ActorKind.WARD, stored]
+        if makers:
+            self.fields["made_by"].choices = [(kind, label) for kind, label in MAKERS.items() if kind in makers]
+        else:
+            del self.fields["made_by"]
+
     @classmethod
     def of(cls, row: Telling) -> dict[str, Any]:
         """What the boxes show."""
         commission = row.report_kind or (_OTHER_WORD if row.is_commission else "")
-        shown = {name: getattr(row, name) for name in (*TELLING_FIELDS, "reach")}
+        shown = {name: getattr(row, name) for name in (*TELLING_FIELDS, "reach", "made_by")}
         return shown | {"commission": commission, "lock": stamp(row)}
 
     def _values(self) -> dict[str, Any]:
-        """A released POST has no `reach` and no `commission`."""
+        """A released POST has no `reach`, `made_by` or `commission`."""
         values = {name: self.cleaned_data[name] for name in (*TELLING_FIELDS, *({"reach"} & self.data.keys()))}
+        if self.cleaned_data.get("made_by"):
+            values["made_by"] = self.cleaned_data["made_by"]
         if "commission" in self.data:
             chosen = self.cleaned_data["commission"]
             values |= {"is_commission": bool(chosen), "report_kind": "" if chosen == _OTHER_WORD else chosen}
@@ -93,6 +108,8 @@ class TellingForm(EditTellingForm):
         self.fields["letter"].help_text += "登録後は差し替えできません。"
         reach = ask(self.fields["reach"], required=False)
         reach.choices = [("", "選択してください"), *Reach.choices, (_UNCOUNTED, "数えない")]
+        if "made_by" in self.fields:
+            ask(self.fields["made_by"])
 
     def clean_reach(self) -> str:
         given = self.cleaned_data

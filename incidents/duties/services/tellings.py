@@ -23,6 +23,7 @@ from organization import rules
 
 TELLING_FIELDS = ("audience", "name", "told_on", "by_whom", "means", "persons", "asked", "note")
 COMMISSION_FIELDS = ("is_commission", "report_kind")
+_SAID_OUTSIDE = ("audience", "told_on", "means", "persons", "reach", "made_by", "report_kind", "note")
 
 
 @transaction.atomic
@@ -37,9 +38,9 @@ def edit_tellings(
 ) -> Telling:
     """報告・通知先の登録: `values` of TELLING_FIELDS; `letter`: the PDF that went out, kept as it is. `on`: today.
 
-    `values` may name a `reach`; else persons who are told are taken to be owed ones. The same again (two clicks) gives
-    the first back, unless the user has `seen` the rows up to its key. Raises ValidationError (told before there was
-    anything to tell, or on a day to come; more persons than the group has), FileRefused.
+    `values` may name `made_by`, and a `reach`; else persons who are told are taken to be owed ones. The same again (two
+    clicks) gives the first back, unless the user has `seen` the rows up to its key. Raises ValidationError (told before
+    there was anything to tell, or on a day to come; more persons than the group has), FileRefused.
     """
     incident = locked(incident, actor, "edit_tellings")
     row = Telling(incident=incident, **{"reach": Reach.OWED, **values})
@@ -59,18 +60,23 @@ def edit_tellings(
 
 @transaction.atomic
 def edit_telling(row: Telling, *, values: Mapping[str, Any], on: date, lock: int, actor: Actor) -> Telling:
-    """報告・通知先の編集: all but the letter. Raises StaleEdit, RowGone, ValidationError."""
+    """報告・通知先の編集: all but the letter. Raises StaleEdit, RowGone, ValidationError.
+
+    A line for outsiders that may no longer be true is dropped, and the office is offered the row again.
+    """
     row = locked_row(row, actor, "edit_telling")
     check_stamp(row, lock)
     if values.get("reach") == Reach.UNDELIVERED != row.reach:
         raise ValidationError({"reach": "不達は、通知した行を残したまま、新しい行として追加してください。"})
     reach, persons = row.reach, row.persons or 0
     reached = (row.audience, row.reach, row.persons)
-    if any(values.get(name, getattr(row, name)) != getattr(row, name) for name in ("audience", "note")):
-        row.public_text = ""
+    said = _said_outside(row)
     for name, value in values.items():
         setattr(row, name, value)
     _check(row, on)
+    if _said_outside(row) != said:
+        row.public_text = ""
+        row.is_worded = False
     if "reach" in values and (row.reach != reach or (row.persons or 0) > persons):
         is_counted = reach in (Reach.OWED, Reach.RETURNED) or reach == Reach.UNDELIVERED == row.reach
         _require_room(row, on, persons if is_counted and row.reach != Reach.TOLD else 0)
@@ -90,6 +96,11 @@ def remove_telling(row: Telling, *, reason: str, actor: Actor) -> Telling:
     return row.save_as(actor, action="remove_telling", reason=reason)
 
 
+def _said_outside(row: Telling) -> list[object]:
+    """Return what a line for outsiders could say. `_check` turns an unasked `is_commission` into False."""
+    return [bool(row.is_commission), *(getattr(row, name) for name in _SAID_OUTSIDE)]
+
+
 def _require_room(row: Telling, on: date, own: int = 0) -> None:
     """Its group had that many on its day; nor may it take the place of those whom later entries left owed."""
     if not row.reach or not (now := duties_of(row.incident, on).notice).articles:
@@ -104,7 +115,7 @@ def _is_same(there: Telling, row: Telling, letter: Upload | None) -> bool:
     """Whether a telling that stands says the same, with the same letter."""
     digest = there.letter.digest if there.letter else None
     same_letter = digest == (digest_of(letter.content) if letter else None)
-    names = (*TELLING_FIELDS, *COMMISSION_FIELDS, "reach")
+    names = (*TELLING_FIELDS, *COMMISSION_FIELDS, "reach", "made_by")
     return same_letter and all(getattr(there, name) == getattr(row, name) for name in names)
 
 

@@ -23,6 +23,7 @@ def tellings_panel(request: HttpRequest, incident: Incident) -> dict[str, Any]:
 
 class EditTellingsView(IncidentFormView):
     form_class = TellingForm
+    form_takes = {"incident": "object"}
     service = services.edit_tellings
     heading = "報告・通知先"
     submit_label = "追加"
@@ -55,6 +56,7 @@ class EditTellingsView(IncidentFormView):
 
 class EditTellingView(PartFormView):
     form_class = EditTellingForm
+    form_takes = {"incident": "subject"}
     service = services.edit_telling
     heading = "報告・通知先の編集"
     parts = "tellings"

@@ -218,6 +218,7 @@ class ReopenComplaintView(ComplaintFormView):
 class ReportIncidentView(ComplaintFormView):
     form_class = ReportIncidentForm
     service = services.report_complaint_incident
+    template_name = "incidents/report_incident.html"
     heading, submit_label = "苦情からの事故の報告", "報告"
     explanation = "事故の内容は暗号化されず、所管課にも表示されます。申出者の氏名などは、入力しないでください。"
     opens_result, success_message = True, "事故を報告しました。"

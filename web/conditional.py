@@ -64,7 +64,7 @@ class ConditionalForm(CaseForm):
         in_view = {field.name for field in self.first_fields}
         groups = []
         for number, (key, heading, names) in enumerate(self.GROUPS, start=1):
-            fields = [self[name] for name in names if name in self.fields]
+            fields = [self[name] for name in names if name in self.fields and not self[name].is_hidden]
             for field in fields:
                 keep_in_view_once_typed(field.field)
             hint = self.GROUP_HINTS.get(key, "")

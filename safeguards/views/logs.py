@@ -11,6 +11,7 @@ from django.views.decorators.http import require_GET
 
 from common.paging import ListPage
 from history import changes
+from incidents.cases.first_hour import first_hour
 from incidents.cases.forms.case import ReportIncidentForm
 from incidents.cases.views.relations import LinkIncidentView
 from organization import rules
@@ -160,6 +161,7 @@ class ReportIncidentView(ReviewFormView):
     form_class = ReportIncidentForm
     form_takes = {"actor": "user"}
     service = services.report_log_incident
+    template_name = "incidents/report_incident.html"
     heading, submit_label = "ログの異常からの事故の報告", "報告"
     opens_result, success_message = True, "事故を報告しました。"
 
@@ -167,6 +169,9 @@ class ReportIncidentView(ReviewFormView):
         review = self.object
         said = {"title": f"{review.system}のログの異常", "summary": review.anomalies, "noticed_on": review.reviewed_on}
         return said | {"department": heir_for(self.user, review.system.department, self.today)}
+
+    def page_context(self, form: ReportIncidentForm) -> dict[str, Any]:
+        return super().page_context(form) | {"first_hour": first_hour(self.user, self.today)}
 
 
 class LinkReviewView(LinkIncidentView):

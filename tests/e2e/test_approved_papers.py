@@ -18,7 +18,7 @@ from organization.models import Department, OrganHead
 from printing.prose.filling import TO_FILL
 from tests.dispatches.desk import TODAY, choose
 from tests.e2e import test_request_case as request
-from tests.e2e.filing import field, heading, unfolded
+from tests.e2e.filing import field, heading
 from tests.e2e.leading import Walk, follow, home_link
 from tests.e2e.rows import add_row
 from tests.e2e.test_incident_case import say_what_happened
@@ -204,9 +204,9 @@ def test_a_contractors_ransomware_case_owes_more_when_its_count_grows(ward):
     field(page, "人数の確度").select_option("exact")
     field(page, "個人情報の項目").fill("氏名、住所、税額")
     for label in ("要配慮個人情報", "特定個人情報", "財産的被害のおそれ"):
-        field(page, label).select_option("no")
-    field(page, "不正の目的のおそれ").select_option("yes")
-    unfolded(page.locator("[name=actor]")).select_option("contractor")
+        page.get_by_role("group", name=label).locator("[value=no]").check()
+    page.get_by_role("group", name="不正の目的のおそれ").get_by_label("あり").check()
+    field(page, "発生元").select_option("contractor")
     walk.next("報告")
     walk.next("この判定で確定")
     office.paper(fill_statement)

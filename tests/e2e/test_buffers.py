@@ -35,13 +35,13 @@ def test_it_is_put_back_refused_sent_and_then_forgotten(ward, form):
     expect(form.get_by_text("に一時保存した内容があります")).to_be_visible()
     form.get_by_role("button", name="一時保存を復元").click()
     expect(field(form, "内容")).to_have_value(SUMMARY)
-    form.get_by_role("button", name="報告", exact=True).click()
+    form.get_by_role("button", name="情報公開課に報告").click()
     expect(form.get_by_role("group", name="入力の誤り")).to_be_visible()  # the day is missing
     form.context.add_cookies([{"name": "csrftoken", "value": "a" * 32, "url": ward.address}])  # as a new sign-in does
     field(form, "発生日").fill(day(1))
     field(form, "発覚日").fill(day(1))
     form.locator("[name=actor]").select_option("ward")
-    form.get_by_role("button", name="報告", exact=True).click()
+    form.get_by_role("button", name="情報公開課に報告").click()
     expect(heading(form)).to_have_text(TITLE)
     ward.settle()
     assert not FormBuffer.objects.exists()

@@ -54,26 +54,6 @@ def figures(incident, counted):
     return [str(row) for row in incident.quantities.filter(is_removed=False, counted=counted)]
 
 
-def test_the_report_asks_for_little_and_folds_the_rest_away():
-    form = signed_in(Role.CLERK).get(reverse("report_incident")).context["form"]
-    needed = [field.name for field in form.first_fields if field.field.required]
-    assert needed == ["title", "department", "kind", "occurred_on", "noticed_on", "actor", "summary"]
-    assert not any(section.is_open for section in form.sections)
-    shown = [field.name for field in form.first_fields] + [one.name for part in form.sections for one in part.fields]
-    assert sorted([*shown, *form.count_names[1:]]) == sorted(field.name for field in form.visible_fields())
-
-
-def test_a_folded_section_in_which_something_is_wrong_is_open():
-    department = DepartmentFactory()
-    clerk = signed_in(Role.CLERK, department)
-    url = reverse("report_incident")
-    answer = clerk.post(url, boxes(clerk, url) | {"department": department.pk, "activity": "9999-99"})
-    assert [part.heading for part in answer.context["form"].sections if part.is_open] == [
-        "詳細（判明している場合に入力）"
-    ]
-    assert "という業務は登録されていません" in answer.content.decode()
-
-
 def test_what_was_handled_stands_beside_what_was_affected(office):
     incident = reported(figures="36名分")
     assert edited(office, incident, handled="リーフレット276件\n延べ300人").status_code == 303

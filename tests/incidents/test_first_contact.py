@@ -15,6 +15,7 @@ from tests.incidents.factories import IncidentKindFactory, answered
 from tests.incidents.pages import boxes, signed_in
 from tests.incidents.test_steps import CLEAR
 from tests.organization.factories import DepartmentFactory
+from tests.writes import rolled_back
 
 pytestmark = pytest.mark.django_db
 
@@ -66,7 +67,18 @@ def test_a_person_who_was_left_out_of_a_voluntary_notice_is_named_at_the_closing
     assert duties_of(incident, timezone.localdate()).notice.days_words == "5月10日（金）～5月17日（金）"
 
 
-def test_details_that_the_page_has_hidden_again_store_no_telling():
+def test_the_first_contact_says_who_made_it_only_where_a_contractor_is_involved():
+    for typed, made_by in (
+        ({"actor": "subcontractor", "told_by": "contractor", "told_by-asked": "1"}, "contractor"),
+        ({"actor": "ward", "told_by": "contractor", "told_by-asked": "1"}, ""),
+        ({"actor": "contractor"}, ""),  # as released
+    ):
+        with rolled_back(typed):
+            report(**VISIT | typed)
+            assert Incident.objects.get().tellings.get().made_by == made_by
+
+
+def test_a_released_post_with_details_but_no_answer_stores_no_telling():
     report(**VISIT | {"persons_told": ""})
     assert not Incident.objects.get().tellings.exists()
 
@@ -78,6 +90,9 @@ def test_details_that_the_page_has_hidden_again_store_no_telling():
         ({"told_on": ""}, "told_on"),
         ({"told_on": "R6.5.1"}, "told_on"),
         ({"told_persons": "3"}, "told_persons"),
+        ({"persons_told": "", "persons_told-asked": "1"}, "persons_told"),
+        ({"actor": "contractor", "told_by-asked": "1"}, "told_by"),
+        ({"actor": "contractor", "told_by": "recipient"}, "told_by"),
         ({"persons_told": "explained", "persons_certainty": "at_most"}, "told_persons"),
     ],
 )

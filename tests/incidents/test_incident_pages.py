@@ -204,15 +204,6 @@ def test_cases_of_a_year_go_by_when_they_occurred():
     assert {before, after}.isdisjoint(Incident.objects.in_fiscal_year(2024))
 
 
-def test_the_office_chooses_for_which_department_it_reports_and_a_clerk_need_not(office):
-    department = DepartmentFactory()
-    DepartmentFactory()
-    clerk = signed_in(Role.CLERK, department)
-    forms = [client.get(reverse("report_incident")).context["form"] for client in (office, clerk)]
-    choices = [form.fields["department"].choices for form in forms]
-    assert [next(iter(one))[1] for one in choices] == ["選択してください", department.full_name]
-
-
 def test_the_successor_of_a_department_sees_its_cases_and_goes_on_with_them():
     department = OrganFactory()
     section = DepartmentFactory(name="収納課", parent=department)

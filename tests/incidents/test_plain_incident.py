@@ -16,7 +16,7 @@ from incidents.publication.corrections import present_facts
 from organization.models import Role
 from tests.ending import end_transaction
 from tests.incidents.desk_user import DeskUser, officer_with_policy
-from tests.incidents.factories import answered, edited, reported
+from tests.incidents.factories import IncidentKindFactory, answered, edited, reported
 from tests.incidents.test_steps import CLEAR
 from tests.organization.factories import person
 from tests.writes import nothing_written, rolled_back
@@ -72,12 +72,18 @@ def test_one_press_accepts_judges_and_closes_with_the_words_that_were_shown():
     assert [words for words in present_facts(incident).values() if words not in shown] == ["区直営"]
 
 
-def test_the_home_and_the_desk_lead_there():
-    incident = plain()
-    office = DeskUser(officer_with_policy())
-    url = reverse("settle_incident", args=[incident.pk])
-    for page in (reverse("home"), incident.get_absolute_url()):
-        assert f'href="{url}' in office.client.get(page).text
+def test_it_closes_in_six_screens_from_the_two_homes():
+    office, clerk = DeskUser(officer_with_policy()), DeskUser(person(Role.CLERK))
+    typed = {name: value for name, value in PLAIN.items() if isinstance(value, str)} | dict.fromkeys(CLEAR, "no")
+    typed |= {"title": "誤送付", "kind": IncidentKindFactory().pk, "actor": "ward"}
+    clerk.page = clerk.open(reverse("home"))
+    clerk.click("事故を報告").click("情報公開課に報告", persons="1", persons_certainty="exact", **typed)
+    url = reverse("settle_incident", args=[Incident.objects.get().pk])
+    assert f'href="{url}' in office.client.get(clerk.page.url).text
+    home = office.open(reverse("home"))
+    office.page = office.press(home, home.root.xpath("//main//a[starts-with(@href, $url)]", url=url)[0])
+    office.click(PRESS, measures="2人で確認する", done_on=str(TODAY))
+    assert Incident.objects.get(status="closed").measures.values_list("due_on", "done_on").get() == (None, TODAY)
 
 
 def test_the_desk_leads_there_and_keeps_the_ordinary_way():
@@ -107,6 +113,15 @@ def test_a_refusal_keeps_what_was_typed_and_saves_no_step():
     assert "学校名・個人名と思われる語（山田さん）" in office.text
     office.click(PRESS, public_summary=SENTENCE)
     assert Incident.objects.get().status == "closed"
+
+
+def test_a_measure_needs_either_its_deadline_or_the_day_on_which_it_was_done():
+    office = at_page(reported(figures="1名分", **PLAIN))
+    today, tomorrow = str(TODAY), str(TODAY + timedelta(days=1))
+    with nothing_written():
+        assert "完了日を入力" in office.click(PRESS, status=422, measures="2人で確認する").text
+        assert "未来の日付" in office.click(PRESS, status=422, done_on=tomorrow).text
+        assert "どちらか一方" in office.click(PRESS, status=422, done_on=today, due_on=tomorrow).text
 
 
 @pytest.mark.parametrize(("figures", "status"), [("2名分", 409), ("150名分", 200)])

@@ -4,6 +4,7 @@ import uuid
 
 import pytest
 from django.urls import reverse
+from lxml import html
 
 from common.leaks import BY_CODE
 from history.writing import SYSTEM
@@ -17,6 +18,7 @@ from organization.models import Role
 from records.models import Partner
 from records.register.impact import partner_slug
 from records.sheets.kinds import OUTSOURCING
+from tests.incidents.desk_user import DeskUser
 from tests.incidents.factories import IncidentKindFactory, reported
 from tests.incidents.pages import boxes, signed_in
 from tests.incidents.test_statements import case, drafted, judged, texts
@@ -35,6 +37,33 @@ def report(client, department, **typed):
     facts |= {"department": department.pk, "actor": "ward", "kind": typed.get("kind") or IncidentKindFactory().pk}
     page = client.get(client.post(url, boxes(client, url) | facts | typed)["Location"])
     return page, Incident.objects.latest("pk")
+
+
+def test_the_page_draws_every_field_once_and_a_row_left_open_is_not_known():
+    department, kind = DepartmentFactory(), IncidentKindFactory()
+    clerk = DeskUser(person(Role.CLERK, department))
+    clerk.page = clerk.open(reverse("report_incident"))
+    drawn = [(box.name, box.get("value")) for box in clerk.page.root.xpath("//main//*[@name]")]
+    fields = clerk.client.get(reverse("report_incident")).context["form"].fields
+    assert (fields.keys() - dict(drawn).keys(), len(set(drawn))) == (set(), len(drawn))
+    assert clerk.page.root.xpath("//main//*[@checked] | //main//details[@open] | //select[@name='department']") == []
+    assert f"報告する課 {department.full_name}" in clerk.text
+    typed = {"title": "誤送付", "summary": "別人に送付", "occurred_on": "R6.5.9", "noticed_on": "R6.5.10"}
+    typed |= {"kind": kind.pk, "actor": "ward", "has_my_number": "no", "risks_property": "unknown"}
+    clerk.click("情報公開課に報告", status=422, activity="9999-99", **typed)
+    assert "という業務は登録されていません" in clerk.page.root.xpath("string(//details[@open])")
+    clerk.click("情報公開課に報告", activity="")
+    stored = Incident.objects.values_list("department", "has_special_care", "has_my_number", "risks_property")
+    assert stored.get() == (department.pk, None, False, None)
+
+
+def test_the_office_chooses_the_department_first_and_is_told_no_first_steps():
+    DepartmentFactory()
+    main = html.fromstring(signed_in(Role.OFFICE).get(reverse("report_incident")).text).find(".//main")
+    (first, *_, last) = main.xpath(".//form//*[@name][not(@type='hidden')]")
+    assert (first.name, first.value, last.name) == ("department", "", "accept")
+    assert main.xpath("normalize-space(.//button[@type='submit'])") == "報告"
+    assert "直ちに行うこと" not in main.text_content()
 
 
 def test_the_clerk_sees_the_municipalitys_first_steps_and_the_head_is_told_at_once():

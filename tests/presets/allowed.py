@@ -170,8 +170,6 @@ PRESETS = {
         "register_assessed_work": "department",
         "reject_marks": "marks part",
         "reorganize": "before",
-        "report_found": "department",
-        "report_incident": "department",
         "report_log_incident": "department",
         "run_meeting": "items",
         "stand_in": "charge",

@@ -1,6 +1,7 @@
 """事故の入力らん: the report of a department, and what is completed later."""
 
 from collections.abc import Collection
+from dataclasses import replace
 from typing import Any
 
 from django import forms
@@ -13,23 +14,43 @@ from common.validators import long_text
 from common.wareki import PartialDate, Precision
 from incidents.cases import figures, sharing
 from incidents.cases.forms.contractors import ask_company
-from incidents.cases.forms.facts import OPEN_QUESTIONS, IncidentForm, day_box
+from incidents.cases.forms.facts import OPEN_QUESTIONS, UNKNOWN, IncidentForm, day_box
 from incidents.cases.forms.first_contact import FirstContactForm
 from incidents.cases.forms.items import ANSWER, ItemsForm
 from incidents.cases.organs import added_from_other_organ, organ_of
 from incidents.cases.services.reporting import EDITABLE
-from incidents.models import ActorKind, Counted, Incident
+from incidents.models import ActorKind, Counted, Incident, Recovery
 from incidents.models.incidents import HARMS
 from incidents.publication.forms.summaries import SummaryForm
 from incidents.publication.publishing import PUBLISHING
 from incidents.publication.services.publishing import is_published
 from organization import rules
 from organization.models import Department, User
+from records.contracts.forms.companies import COMPANY
 from records.models import OutsourcingVersion
-from web.forms import text_box, token_field
+from web.conditional import AskingRadios, AskingSelect, ConditionalForm, Group
+from web.forms import Section, text_box, token_field
+from web.new_sections import may_add
 
 _WHOSE = "発生元が「{}」です。委託先の事故は、発生元を変更してください。それ以外は、外部委託を空欄にしてください。"
 _FOR_OFFICE = ("office_knew_on", "reported_on", "departments", "is_one_holder")
+_UNDER_CONTRACT = (ActorKind.CONTRACTOR, ActorKind.OPERATOR, ActorKind.SUBCONTRACTOR)
+_RADIO_ROWS = ("has_special_care", "has_my_number", "risks_property", "is_wrongful")
+# The report fits one screen, so its hints are shorter than those of the same fields elsewhere.
+_SHORT_HINTS = {
+    "title": "",
+    "occurred_on": "年月のみ、期間、「不明」も可",
+    "noticed_on": localize_lazy("区または委託先などが最初に知った日"),
+    "department_knew_on": "連絡を受けた日。報告期限の1日目です。",
+    "summary": "日時、場所、対象、漏えい先。氏名は入力しません。",
+    "persons": "",
+    "persons_certainty": "",
+    "data_items": "",
+    "has_my_number": "個人番号（マイナンバー）",
+    "risks_property": "カード番号の不正利用など",
+    "is_wrongful": "盗難、不正アクセス、不正な持出し",
+    "cause": "通知と公表にも使います。氏名は入力しません。",
+}
 
 
 def _check_contract(contract: object, actor: str | None) -> None:
@@ -38,47 +59,100 @@ def _check_contract(contract: object, actor: str | None) -> None:
         raise forms.ValidationError(_WHOSE.format(ActorKind(actor).label))
 
 
-class ReportIncidentForm(FirstContactForm, IncidentForm):
-    """事故の報告: what decides whether a 速報 is owed comes first; whoever knows more unfolds the rest."""
+class ReportIncidentForm(FirstContactForm, IncidentForm, ConditionalForm):
+    """事故の報告 on one screen. incidents/report_incident.html places each field and group by its name."""
 
     SECTIONS = (
         (
-            "詳細（判明している場合に入力）",
+            "詳細（二次被害、暗号化、関係する業務など）",
             (
                 *HARMS, "secondary_damage", "secondary_damage_note", "identifiability", "is_encrypted",
-                "loss_record_kept", "cause_certainty", "actor_note", "partner", "activity",
-                "provision", "personal_file",
+                "loss_record_kept", "cause_certainty", "partner", "activity", "personal_file",
             ),
         ),
     )  # fmt: skip
+    GROUPS = (
+        ("outside", "", ("department_knew_on", "actor_note")),
+        ("contract", "", ("outsourcing", COMPANY)),
+        ("provision", "", ("provision",)),
+        ("payment", "", ("payment_means",)),
+        ("recovery", "", ("recovery_note",)),
+        ("contact", "", ("told_means", "told_on", "told_persons", "told_by")),
+    )
 
     department = forms.ModelChoiceField(label="報告する課", queryset=Department.objects.none(), empty_label=None)
     token = token_field()
     # Tells this page from a program written for a release in which 発覚日 could be left out.
     asks_noticed_on = forms.CharField(widget=forms.HiddenInput, required=False, initial="1")
     field_order = (
-        "title", "department", "kind", "occurred_on", "noticed_on", "actor", "outsourcing", "department_knew_on",
-        "summary", "persons", "data_items", "has_special_care", "has_my_number", "risks_property", "is_wrongful",
-        "payment_means", "channel", "recipient", "cause", "cause_code", "recovery", "recovery_note", "persons_told",
-        "told_means", "told_on", "told_persons",
+        "department", "title", "kind", "actor", "department_knew_on", "outsourcing", "occurred_on", "noticed_on",
+        "summary", "persons", "persons_certainty", "data_items", *_RADIO_ROWS, "payment_means", "cause", "cause_code",
+        "channel", "recipient", "recovery", "persons_told", "recovery_note", "told_means", "told_on", "told_persons",
+        "told_by",
     )  # fmt: skip
 
     def __init__(self, *args: Any, actor: User, may_accept: bool = False, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
         self.ask_counts()
-        self.fields["cause"].widget.attrs["placeholder"] = " "  # the stylesheet shows 原因の分類 once it is filled
         if may_accept:
             self.fields["accept"] = forms.BooleanField(label="報告と同時に受け付ける", required=False, initial=True)
-        sections = Department.objects.sections().as_of(timezone.localdate()).select_related("parent")
-        mine = rules.permitted(sections, actor, "report_incident")
-        self.fields["department"].queryset = mine
-        if mine.count() > 1:  # nobody reports for the first department of the list by mistake
-            self.fields["department"].empty_label = "選択してください"
-        self.fields["department"].label_from_instance = lambda department: department.full_name
-        self.fields["outsourcing"].offer(OutsourcingVersion.owned_by(mine.values("pk")))
+        self.only_department: Department | None = None
+        self._offer_departments(actor)
         self.order_fields(self.field_order)  # the contract is added after the declared fields
         ask_company(self)
         self.fields["noticed_on"].required = not self.is_bound or "asks_noticed_on" in self.data
+        self._fit_one_screen()
+        self._reveal_follow_ups()
+
+    def _offer_departments(self, actor: User) -> None:
+        sections = Department.objects.sections().as_of(timezone.localdate()).select_related("parent")
+        mine = rules.permitted(sections, actor, "report_incident")
+        field = self.fields["department"]
+        field.queryset = mine
+        field.label_from_instance = lambda department: department.full_name
+        self.fields["outsourcing"].offer(OutsourcingVersion.owned_by(mine.values("pk")))
+        first = list(mine[:2])
+        if len(first) > 1:  # nobody reports for the first department of the list by mistake
+            field.empty_label = "選択してください"
+        elif first and not may_add(actor) and (not self.is_bound or self.data.get("department") == str(first[0].pk)):
+            self.only_department = first[0]
+            self.initial["department"] = first[0].pk
+            field.widget = forms.HiddenInput()
+
+    def _fit_one_screen(self) -> None:
+        for name, hint in _SHORT_HINTS.items():
+            self.fields[name].help_text = hint
+        for name in _RADIO_ROWS:
+            _label, yes, no = OPEN_QUESTIONS[name]
+            self.fields[name].widget = AskingRadios(attrs={"class": "boxes choice-cards"})
+            self.fields[name].choices = [("yes", yes), ("no", no), (UNKNOWN, "未確認")]
+        for name in ("cause", "data_items"):
+            self.fields[name].widget.attrs["rows"] = 1
+        # Their headings say that they are optional.
+        unmarked = ("cause", "cause_code", "channel", "recipient", "recovery", "persons_told", *_RADIO_ROWS)
+        self.optional_notes = self.optional_notes | dict.fromkeys(unmarked, "")
+
+    def _reveal_follow_ups(self) -> None:
+        for name in ("actor", "recovery"):
+            self.fields[name].widget = AskingSelect(choices=self.fields[name].choices)
+        self.reveal("actor", "outside", [*_UNDER_CONTRACT, ActorKind.RECIPIENT])
+        self.reveal("actor", "contract", _UNDER_CONTRACT)
+        self.reveal("actor", "provision", [ActorKind.RECIPIENT])
+        self.reveal("risks_property", "payment", ["yes"])
+        self.reveal("recovery", "recovery", [Recovery.ALL, Recovery.DELETED, Recovery.PART])
+        self.reveal("persons_told", "contact", [value for value, _ in self.fields["persons_told"].choices if value])
+
+    @property
+    def groups(self) -> dict[str, Group]:
+        return {group.key: group for group in self.asked_groups}
+
+    @property
+    def sections(self) -> list[Section]:
+        """What was typed or copied is not sent unseen."""
+        return [
+            replace(section, is_open=section.is_open or any(field.value() for field in section.fields))
+            for section in super().sections
+        ]
 
     def clean_outsourcing(self) -> Any:
         """A released POST is taken as it is."""

@@ -36,7 +36,8 @@ from web.forms import ECHO, text_box
 NOT_KNOWN = ("", "（未確認）")
 ACCOUNT_TEXTS = ("recovery_note", "finder", "media", "remarks")  # first asked while a paper is written
 _ASKED_LATER = ("risks_property", "is_wrongful", *HARMS, *ACCOUNT_TEXTS, "payment_means")  # older clients omit them
-_KNOWN = {"": None, "yes": True, "no": False}
+UNKNOWN = "unknown"  # of a radio button, which would open chosen if its value were empty
+_KNOWN = {"": None, UNKNOWN: None, "yes": True, "no": False}
 # What may be true, false or not known yet, and how one says each.
 OPEN_QUESTIONS = {
     "has_special_care": ("要配慮個人情報", "含む", "含まない"),

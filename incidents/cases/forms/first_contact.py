@@ -4,10 +4,14 @@ from typing import Any
 
 from django import forms
 
+from common.explicit_answers import ask, question, was_asked
 from common.fields import PartialDateFormField
+from incidents.cases.actors import possible_makers
 from incidents.cases.forms.counts import CountField
 from incidents.models import Audience, Certainty, Means, Quantity, Reach
 from incidents.models.quantities import total_persons
+from incidents.models.tellings import MAKERS
+from web.conditional import AskingSelect
 from web.forms import ECHO, CaseForm
 
 _APOLOGISED = "apologised"
@@ -21,9 +25,11 @@ _MEANS = (Means.PHONE, Means.VISIT, Means.LETTER, Means.MAIL, Means.OTHER)
 
 
 class FirstContactForm(CaseForm):
-    """The stylesheet shows the details only once somebody was told."""
+    """The stylesheet shows the details only once somebody was told, and `told_by` only beside an outside 発生元."""
 
-    persons_told = forms.ChoiceField(label="本人への連絡", choices=_ANSWERS, required=False)
+    persons_told = ask(
+        forms.ChoiceField(label="本人への連絡", choices=_ANSWERS, required=False, widget=AskingSelect), required=False
+    )
     told_means = forms.ChoiceField(
         label="連絡の方法",
         choices=[("", "選択してください"), *((means.value, means.label) for means in _MEANS)],
@@ -31,16 +37,19 @@ class FirstContactForm(CaseForm):
     )
     told_on = PartialDateFormField(label="連絡した日", required=False, widget=forms.TextInput(attrs=ECHO))
     told_persons = CountField("連絡した人数")
+    told_by = question("連絡の実施主体", MAKERS, required=False)
 
     def __init__(self, *args: Any, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
-        self.needed = self.needed | {"told_means", "told_on"}
-        self.optional_notes = self.optional_notes | {"told_persons": "空欄の場合は対象の全員"}
+        self.needed = self.needed | {"told_means", "told_on", "told_by"}
+        self.optional_notes = self.optional_notes | {"told_persons": "空欄は対象の全員"}
 
     def clean(self) -> dict[str, Any]:
         super().clean()
         given = self.cleaned_data
         if not given.get("persons_told"):
+            if was_asked(self, "persons_told") and (given.get("told_on") or given.get("told_persons")):
+                self.add_error("persons_told", "本人への連絡を選択するか、連絡した日と人数を空欄にしてください。")
             return given
         if given.get("told_means") == "":
             self.add_error("told_means", "連絡の方法を選択してください。")
@@ -48,7 +57,18 @@ class FirstContactForm(CaseForm):
             self.add_error("told_on", "連絡した日を入力してください。")
         if "told_persons" in given and "quantities" in given:
             self._settle_told_persons()
+        if "told_by" in given:
+            self._settle_told_by()
         return given
+
+    def _settle_told_by(self) -> None:
+        given = self.cleaned_data
+        makers = possible_makers(given.get("actor", ""))
+        if not makers:
+            given["told_by"] = ""  # the page has hidden it
+        elif given["told_by"] not in makers and (given["told_by"] or was_asked(self, "told_by")):
+            names = "、".join(str(MAKERS[kind]) for kind in makers)
+            self.add_error("told_by", f"連絡の実施主体（{names}）を選択してください。")
 
     def _settle_told_persons(self) -> None:
         told = self.cleaned_data["told_persons"]
@@ -70,6 +90,7 @@ class FirstContactForm(CaseForm):
             "audience": Audience.PERSONS,
             "means": given["told_means"],
             "told_on": given["told_on"],
+            "made_by": given["told_by"],
             "persons": given["told_persons"],
             "reach": Reach.OWED if given["persons_told"] == _EXPLAINED else "",
         }

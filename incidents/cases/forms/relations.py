@@ -41,8 +41,6 @@ def _label(incident: Incident) -> str:
 
 
 class RelatedIncidentForm(ReportIncidentForm):
-    opens_all = True
-
     def __init__(self, *args: Any, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
         self.fields["noticed_on"].help_text = "この実施機関の情報も対象であると分かった日。元の事故とは別に起算します。"

@@ -22,7 +22,7 @@ from incidents.models import (
 )
 from incidents.models.quantities import PERSONS, count_words
 from incidents.publication import corrections
-from incidents.publication.wording import public_words, receivers_of
+from incidents.publication.wording import public_words
 from printing.prose.filling import letters
 
 PUBLIC = "public"
@@ -59,7 +59,7 @@ _RISKS = ("has_special_care", "risks_property", "is_wrongful")
 # No paper prints these, or only the Commission's form does. A further paper still names their change.
 _UNPRINTED = ("kind", *_RISKS)
 _ONLY_REPORTED = ("actor", "recipient")
-# A paper says that these are being looked into. It is silent about any other blank fact.
+# Once one of these is known, the page of an issued paper shows it as a change.
 _PENDING = ("figures", "occurred", "items", "cause")
 _PROSE = ("summary", "content", "cause", "damage", "recovery_note", "contact")
 _CHOICES = {"actor": ActorKind, "recipient": Recipient, "recovery": Recovery}
@@ -107,6 +107,7 @@ class Change:
     after: str
     is_prose: bool = False
     is_owed: bool = True
+    name: str = ""
 
 
 def account_of(incident: Incident, counts: Sequence[Quantity], heads: Sequence[str] = ()) -> Account:
@@ -128,7 +129,7 @@ def account_of(incident: Incident, counts: Sequence[Quantity], heads: Sequence[s
         "damage": incident.secondary_damage,
         "damage_note": incident.secondary_damage_note,
         "harm": "漏えい等なし" if incident.is_harmless else incident.harm_words,
-        "receivers": receivers_of(incident, counts),
+        "receivers": f"{incident.receivers:,}名" if incident.receivers else "",
         "partner": str(incident.partner or ""),
         "unknown": [name for name, is_so in is_unknown.items() if is_so],
     }
@@ -147,8 +148,8 @@ def _item_words(incident: Incident) -> str:
     return "、".join(items)
 
 
-def compare(then: Account, now: Account, audience: str) -> list[Change]:
-    """Return what has changed of the facts that this audience reads."""
+def compare(then: Account, now: Account, audience: str, *, with_new: bool = False) -> list[Change]:
+    """Return what has changed of the facts that this audience reads; `with_new` also each that was blank."""
     changes = []
     for name, label in LABELS[audience].items():
         if audience == PUBLIC:
@@ -156,14 +157,18 @@ def compare(then: Account, now: Account, audience: str) -> list[Change]:
             after = now.facts[name]
             if letters(before) != letters(after):
                 changes.append(Change(label, before, after, is_owed=bool(before)))
-        elif _differs(name, then, now):
-            is_owed = _was_printed(name, then, audience) and _is_untrue(name, then, now, audience)
-            changes.append(Change(label, then.words(name), now.words(name), name in _PROSE, is_owed))
+        elif _differs(name, then, now) or (with_new and _is_new(name, then, now)):
+            is_owed = was_printed(name, then, audience) and _is_untrue(name, then, now, audience)
+            changes.append(Change(label, then.words(name), now.words(name), name in _PROSE, is_owed, name))
     return changes
 
 
 def owed_changes(then: Account, now: Account, audience: str) -> list[Change]:
     return [change for change in compare(then, now, audience) if change.is_owed]
+
+
+def _is_new(name: str, then: Account, now: Account) -> bool:
+    return not then.words(name) and bool(now.facts[name]) and name not in _CONTACT
 
 
 def _differs(name: str, then: Account, now: Account) -> bool:
@@ -173,6 +178,8 @@ def _differs(name: str, then: Account, now: Account) -> bool:
         return False
     if name in _RISKS:
         return bool(then.facts[name]) != bool(now.facts[name])
+    if name == "receivers" and not after:  # an earlier release took the number of persons for it
+        return False
     if name == "items":
         return not before or has_other_items(then.coverage, now.coverage)
     if name == "damage" and not then.facts[name]:
@@ -183,7 +190,7 @@ def _differs(name: str, then: Account, now: Account) -> bool:
     return bool(before) or name in _PENDING
 
 
-def _was_printed(name: str, then: Account, audience: str) -> bool:
+def was_printed(name: str, then: Account, audience: str) -> bool:
     if name in _UNPRINTED or (name in _ONLY_REPORTED and audience != Audience.STATE):
         return False
     return bool(then.facts[name]) and name not in then.facts["unknown"]

@@ -10,6 +10,7 @@ from dispatches.steps import SUBMIT
 from incidents.models import Counted, Quantity, Statement, StatementSection, Strand
 from incidents.models.quantities import count_words
 from incidents.statements.checks import drafted_from, finished_page, has_letterhead, sections_to_edit, wording_of
+from incidents.statements.choices import Choices, previewed
 from incidents.statements.completeness import missing_parts
 from incidents.statements.completion import (
     EVENTS,
@@ -54,11 +55,7 @@ class WritePaper(CompleteStatementView):
 
     def page_context(self, form: CompleteStatementForm) -> dict[str, Any]:
         form.is_valid()
-        typed: Mapping[str, Any] = {}
-        if form.is_bound:
-            typed = form.arguments()
-        elif "text_other" in form.needed:  # the form proposes a text that the draft does not have yet
-            typed = {"texts": {"other": form.initial["text_other"]}}
+        typed = form.arguments() if form.is_bound else {"texts": form.proposed}
         fragment = finished_page(*completed(self.object, typed))
         return {"statement": self.object, "fragment": fragment, "standing": self.standing}
 
@@ -75,15 +72,19 @@ def completed(statement: Statement, typed: Mapping[str, Any]) -> tuple[Statement
     facts, *others = (facts_of(one, row.paper_day) for one in incidents_of(statement))
     lines = [*typed.get("events", ()), *(one for key in EVENTS for one in event_lines(told.get(key, ""), incident))]
     course = in_order([*facts.strands[Strand.COURSE], *(Entry(*line) for line in lines)])
-    measures = [*facts.measures, *(one for key in MEASURES for one in measure_lines(told.get(key, "")))]
+    typed_measures = [line for key in MEASURES for line in measure_lines(told.get(key, ""))]
+    measures = [*facts.measures, *typed_measures]
     facts = replace(facts, incident=incident, strands=facts.strands | {Strand.COURSE: course}, measures=measures)
+    if typed.get("measures_done_on"):
+        facts = replace(facts, done_measures=[*facts.done_measures, *typed_measures])
     if counts := typed.get("counts"):
         affected = [Quantity(**figure._asdict()) for figure in counts.affected]
         handled = [Quantity(**figure._asdict()) for figure in counts.handled or ()]
         figures: dict[str, list[str]] = {Counted.AFFECTED: count_words(affected), Counted.HANDLED: count_words(handled)}
         facts = replace(facts, counts=affected, figures=figures)
         told["persons"] = ""
-    now = {one.key: one.text for one in drafted_from([facts, *others], row, wording_of(row))}
+    all_facts = previewed(row, [facts, *others], typed.get("choices", Choices()))
+    now = {section.key: section.text for section in drafted_from(all_facts, row, wording_of(row))}
     sections = [copy(one) for one in sections_to_edit(statement)]
     for section in sections:
         key, section.text = section.key, texts.get(section.key, section.text)

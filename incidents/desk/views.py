@@ -28,6 +28,7 @@ from incidents.desk.paper_form import WritePaper
 from incidents.duties.steps import OPEN_ONLY
 from incidents.models import Statement, StatementKind, StatementStatus, TimelineEvent
 from incidents.statements.checks import missing_parts, needs_wording
+from incidents.statements.choices import has_unseen_choices
 from incidents.statements.form_items import other_organ
 from incidents.statements.paper_kind import STATEMENTS, stored_statement
 from incidents.statements.services import compose_statement
@@ -171,6 +172,8 @@ class IncidentDesk(Desk[Statement]):
         if not approval and needs_wording(row):
             return self.step_at(reverse("word_incident", args=[row.incident_id]), extra_context={"statement": None})
         is_to_write = CHANGE in self.query or approval == Approval.RETURNED
+        if standing and not (approval or is_to_write) and self.request.method == "GET":
+            is_to_write = has_unseen_choices(row)
         if standing and not (is_to_write or missing_parts(row) or standing.changes):
             return self.step_at(reverse("issue_statement", args=[row.incident_id, row.pk]), object=row)
         try:

@@ -319,6 +319,10 @@ class Incident(CountedSaves, DepartmentScoped, TrackedModel, HasPage):
         """By its kind or its channel."""
         return self.channel in _ATTACKS or self.kind.is_attack
 
+    def is_investigated(self, key: str) -> bool:
+        """Return whether the office has marked that fact of INVESTIGABLE as 調査中."""
+        return key in self.investigated.split(",")
+
     @property
     def publication_words(self) -> str:
         return "公表を保留" if self.held_until else self.get_publication_display()

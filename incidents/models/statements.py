@@ -27,7 +27,12 @@ from incidents.models.incidents import Incident
 from printing.letterhead import SEALS
 
 DISPOSAL_KIND = "incident"  # what a 廃棄予定一覧 calls them
-WORDING_EDITION = 1  # a release that rewords the drafts adds one
+WORDING_EDITION = 2  # a release that rewords the drafts adds one
+NOT_STATED = "（記載なし）"
+UNKNOWN_YET = "調査中"
+# The keys of a later paper's two sections: the changed values, and the office's own words.
+CHANGES = "changes"
+OWN_WORDS = "own_words"
 
 
 class StatementKind(models.TextChoices):
@@ -78,7 +83,7 @@ class Statement(Dispatched, CountedSaves, SealableRow, FrozenOnceIssued):
     # Of a leak report: to which law's; both may be owed.
     law = models.CharField("法律", max_length=8, choices=Law, blank=True)
     is_voluntary = models.BooleanField("任意の報告", default=False, editable=False)
-    # False in a paper of an earlier release, whose approval must not lapse because drafts say more now.
+    # False in a paper of an earlier release, which keeps its wider line spacing.
     has_particulars = models.BooleanField("詳細の記載", default=False, editable=False)
     # Which default wording the `drafted` texts of a draft are in. The upgrade brings it to WORDING_EDITION.
     wording_edition = models.PositiveSmallIntegerField("文案の版", default=0, editable=False)
@@ -229,16 +234,20 @@ class StatementSection(SealableRow):
         super().save(*args, **kwargs)
 
     @property
-    def is_empty_advice(self) -> bool:
-        """Unlike the items that the law numbers, it does not keep its heading without a text."""
-        return self.key == "advice" and not self.text.strip()
+    def is_left_out(self) -> bool:
+        """Unlike the items that the law numbers, these do not keep their heading without a text."""
+        return self.key in ("advice", "after", CHANGES, OWN_WORDS) and not self.text.strip()
 
     @property
     def printed_text(self) -> str:
-        """An open item says when it will be answered."""
-        if not self.follow_up_on:
+        """An open item of a 確報 says when it will be answered, and an empty one of a 速報 that it is empty."""
+        if self.follow_up_on:
+            gap = "未判明" if self.statement.wording_edition > 1 else UNKNOWN_YET
+            return f"{self.text or gap}\n（{format_date(self.follow_up_on)}までに追完する予定です。）"
+        if any(map(str.isalnum, self.text)) or not self.heading or self.is_left_out:
             return self.text
-        return f"{self.text or '調査中'}\n（{format_date(self.follow_up_on)}までに追完する予定です。）"
+        is_marked = self.statement.kind == StatementKind.PROMPT and self.statement.wording_edition > 1
+        return NOT_STATED if is_marked else self.text
 
     @property
     def sealing_key(self) -> CaseKey | None:

@@ -11,7 +11,7 @@ from incidents.cases.forms.measures import CloseIncidentForm
 from incidents.models import Incident
 from incidents.plain.services import way_by_policy
 from incidents.publication import wording
-from incidents.publication.polite_style import CAUSE, polite
+from incidents.publication.polite_style import polite
 from incidents.publication.publishing import names_told, public_texts
 from printing.prose.cleaning import clean
 from web.forms import text_box
@@ -38,7 +38,7 @@ class SettleIncidentForm(CloseIncidentForm):
             help_text="「書類」は、具体的な名称（口座振替の通知など）に改めます。氏名は入力しません。",
         )
         self.fields["cause"] = text_box("原因", 2, validators=[reason_text])
-        if polite(incident.cause, CAUSE) != incident.cause:
+        if polite(incident.cause) != incident.cause:
             self.fields["cause"].help_text = "所管課の文を、です・ます体にした案です。事故の原因として保存します。"
         worded = copy(incident)
         worded.cause = self["cause"].value() or ""
@@ -51,7 +51,7 @@ class SettleIncidentForm(CloseIncidentForm):
     def of(cls, incident: Incident) -> dict[str, Any]:
         return {
             "lock": incident.lock,
-            "cause": polite(incident.cause, CAUSE),
+            "cause": polite(incident.cause),
             "publication": way_by_policy(timezone.localdate()),
             "public_summary": incident.public_summary or _proposed_summary(incident),
         }

@@ -5,12 +5,10 @@ them: it came from a published table, or an earlier release has published its no
 """
 
 import re
-from collections.abc import Sequence
 
 from common.municipality import localize
-from incidents.models import ActorKind, CauseCertainty, Channel, Incident, Quantity, Recipient, StatementKind
+from incidents.models import ActorKind, CauseCertainty, Channel, Incident, Recipient, StatementKind
 from incidents.models.choices import Harm
-from incidents.models.quantities import PERSONS, total_persons
 from incidents.statements.contacts import contact_unit
 
 LETTER_TITLE = "個人情報に係る事故について"  # others may see a letter's heading, so it is the same in every case
@@ -121,13 +119,3 @@ def public_cause(incident: Incident) -> str:
 def public_actor(actor_words: str) -> str:
     """Return 発生元 for a public page. Files keep the office's label 区直営, which residents do not know."""
     return actor_words.replace(str(ActorKind.WARD.label), localize("区"), 1)
-
-
-def receivers_of(incident: Incident, counts: Sequence[Quantity]) -> str:
-    """Return how many received the data, or "". A mail with open addresses went to the affected persons themselves."""
-    if incident.receivers:
-        return f"{incident.receivers:,}名"
-    if incident.channel not in OPEN_ADDRESSES:
-        return ""
-    total = total_persons(counts)
-    return total.words.replace(PERSONS, "名") if total and total.value else ""

@@ -5,19 +5,19 @@ from collections.abc import Iterator, Sequence
 
 from incidents.audiences.sequels import has_former_summary
 from incidents.models import LEAK_REPORTS, Statement, StatementKind, StatementSection, StatementStatus, Style
+from incidents.models.statements import OWN_WORDS, UNKNOWN_YET
 from incidents.publication import postings
 from incidents.publication.polite_style import is_all_plain, plain_sentences
 from incidents.publication.publishing import names_in
 from incidents.publication.wording import FOR_OUTSIDE, is_worded
 from incidents.statements.checks import sections_to_edit
-from incidents.statements.composition import PENDING
 from incidents.statements.contacts import leavers_in, printed_contact
 from incidents.statements.joint_releases import incidents_of
 from incidents.statements.joint_sections import CASE, layout_key
 from incidents.statements.outside import MEASURES_LEAD
 from incidents.timeline import printed_rows
 
-_PROSE = ("overview", CASE, "state", "cause", "secondary_damage", "other")
+_PROSE = ("overview", CASE, "state", "cause", "secondary_damage", "other", OWN_WORDS)
 _LISTS = ("course", "response", "after")
 _CIRCUMSTANCES = re.compile("滞納|差押|生活保護|虐待")
 
@@ -70,7 +70,7 @@ def _about_joined_incidents(release: Statement) -> Iterator[str]:
 def _out_of_style(section: StatementSection) -> list[str]:
     """A list may consist of notes, as long as it has no です・ます among them."""
     key = layout_key(section.key)
-    if key not in (*_PROSE, *_LISTS) or section.is_removed or section.text == PENDING.get(key):
+    if key not in (*_PROSE, *_LISTS) or section.is_removed or section.text == UNKNOWN_YET:
         return []
     text = section.text.removeprefix(MEASURES_LEAD)
     if section.style == Style.TIMELINE:

@@ -69,9 +69,12 @@ def changes_of(statement: Statement, dispatch: Dispatch, day: date) -> list[Chan
         return []
     then = dated(statement, day)
     found = changes(dispatch.made_from, head_facts(then), dispatch.key) if dispatch.made_from else []
-    # Where approval is given on paper, nothing here shows that a draft has it.
-    is_fixed = dispatch.approval not in ("", Approval.RETURNED) or approval_mode() != Mode.IN_APPLICATION
-    return found + changed_sections(then, with_date=day == statement.paper_day, is_fixed=is_fixed)
+    return found + changed_sections(then, with_date=day == statement.paper_day, is_fixed=is_fixed(dispatch))
+
+
+def is_fixed(dispatch: Dispatch) -> bool:
+    """Return whether a draft may have its approval. Where that is given on paper, nothing here shows it."""
+    return dispatch.approval not in ("", Approval.RETURNED) or approval_mode() != Mode.IN_APPLICATION
 
 
 def changed_sections(statement: Statement, *, with_date: bool = True, is_fixed: bool = True) -> list[ChangedFact]:

@@ -3,7 +3,6 @@
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 from datetime import date
-from itertools import product
 
 from django.db.models import Q
 from django.utils import timezone
@@ -31,6 +30,7 @@ from incidents.models import (
     StatementStatus,
     Style,
 )
+from incidents.models.statements import OWN_WORDS
 from incidents.publication.corrections import former_figure, require_present_figures
 from incidents.publication.wording import FOR_OUTSIDE, is_bare, is_worded, public_words
 from incidents.statements import completeness, composition, form_items, joint_releases, outside
@@ -289,27 +289,32 @@ def _composed(facts: Sequence[Facts], statement: Statement, wording: Mapping) ->
     if wording.get("letterhead"):
         facts = [replace(one, details=form_items.details_of(statement, one)) for one in facts]
     stored_keys = {section.key for section in statement.sections.all()} if statement.pk else set()
-    facts = [
-        replace(case, kind=statement.kind, has_particulars=statement.has_particulars, stored_keys=stored_keys)
-        for case in facts
-    ]
-    return composition.draft_jointly(facts, statement.kind, statement.law, wording)
+    facts = [replace(case, kind=statement.kind, stored_keys=stored_keys) for case in facts]
+    return composition.draft_jointly(facts, statement.law, wording)
 
 
 def _additions(facts: Sequence[Facts], statement: Statement) -> Iterator[composition.Drafted]:
     """Yield the sections that follow from the case, in whatever layout."""
     is_release = statement.kind == StatementKind.PRESS_RELEASE
-    if is_release and statement.has_particulars and (organ := form_items.other_organ(statement)):
+    if is_release and (organ := form_items.other_organ(statement)):
         yield composition.Drafted("sender", "発 表 者", Style.HEAD, organ)
     if statement.status != StatementStatus.DRAFT or statement.incident.status == IncidentStatus.CANCELLED:
         return
     keys = {section.key for section in statement.sections.all()} if statement.pk else set()
     if keys and sequels.SECTION not in keys:  # it was drafted as a first paper
         return
-    is_correction = "replaces" in keys
-    text = sequels.sequel_text(statement, [case.incident for case in facts], is_correction=is_correction)
-    if text or (keys and not is_correction):  # a change that was taken back leaves the draft too
-        yield composition.Drafted(sequels.SECTION, sequels.REPORT_HEADING if statement.law else "", Style.PROSE, text)
+    incidents = [case.incident for case in facts]
+    if keys or any(sequels.earlier_paper(statement, incident) for incident in incidents):
+        text = sequels.sequel_text(statement, incidents, is_correction="replaces" in keys)
+        yield from later_sections(statement, text)
+
+
+def later_sections(statement: Statement, changes: str) -> list[composition.Drafted]:
+    """Return the place for the office's own words, and the changed values. Neither is printed while it is empty."""
+    return [
+        composition.Drafted(OWN_WORDS, "今回の報告の説明" if statement.law else "", Style.PROSE, ""),
+        composition.Drafted(sequels.SECTION, sequels.REPORT_HEADING if statement.law else "", Style.PROSE, changes),
+    ]
 
 
 def behind_the_facts(statement: Statement) -> list[StatementSection]:
@@ -320,14 +325,14 @@ def behind_the_facts(statement: Statement) -> list[StatementSection]:
     now = {one.key: one.text for one in drafted_now(statement)}
     for row in sections:
         row.now = now.get(row.key, row.drafted)
-    return [row for row in sections if not composition.says_the_same(row.key, row.drafted, row.now)]
+    return [row for row in sections if not composition.says_the_same(row.drafted, row.now)]
 
 
 @reading_once()
 def no_longer_true(statement: Statement) -> list[StatementSection]:
     """`behind_the_facts`, but for what an approved paper may leave unsaid: who was told since, and a letter's measures.
 
-    Nor need it add the number of receivers. One that an earlier release drafted has the facts as they were typed.
+    Nor need it add the number of receivers.
     """
     behind = [row for row in behind_the_facts(statement) if row.drafted != without_receivers(vars(row)["now"])]
     if not behind or statement.kind in LEAK_REPORTS:
@@ -335,12 +340,8 @@ def no_longer_true(statement: Statement) -> list[StatementSection]:
     said = "\n".join(row.drafted for row in behind)
     facts = [facts_of(incident, statement.paper_day) for incident in joint_releases.incidents_of(statement)]
     facts = [outside.as_named(one, said, with_measures=statement.kind == StatementKind.NOTICE) for one in facts]
-    is_unworded = not any(line.public_text for one in facts for lines in one.strands.values() for line in lines)
-    composers = (drafted_from, _composed) if is_unworded else (drafted_from,)
-    for compose, named in product(composers, outside.before_repeats(facts)):
-        then = {section.key: section.text for section in compose(named, statement, wording_of(statement))}
-        behind = [row for row in behind if not composition.says_the_same(row.key, row.drafted, then.get(row.key, ""))]
-    return behind
+    then = {section.key: section.text for section in drafted_from(facts, statement, wording_of(statement))}
+    return [row for row in behind if not composition.says_the_same(row.drafted, then.get(row.key, ""))]
 
 
 def known_day(incident: Incident) -> PartialDate:

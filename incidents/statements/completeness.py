@@ -9,8 +9,8 @@ import unicodedata
 from collections.abc import Iterable, Mapping, Sequence
 
 from incidents.models import LEAK_REPORTS, Statement, StatementKind, StatementSection, Style
+from incidents.models.statements import CHANGES, NOT_STATED, OWN_WORDS, UNKNOWN_YET
 from incidents.statements.composition import DETAILS
-from incidents.statements.form_items import UNKNOWN_YET
 from printing import letterhead
 from printing.prose.filling import TO_FILL, has_blank, letters
 from web.obstacles import Obstacle
@@ -25,7 +25,7 @@ ITEMS: Mapping[str, Sequence[str]] = {
     **dict.fromkeys(LEAK_REPORTS, LEAK_ITEMS),
     StatementKind.NOTICE: NOTICE_ITEMS,
 }
-UNHEADED = {"to": "宛名", "lead": "前文", "basis": "根拠", "changes": "前回からの変更"}
+UNHEADED = {"to": "宛名", "lead": "前文", "basis": "根拠", CHANGES: "前回からの変更", OWN_WORDS: "今回お伝えすること"}
 # A gap that is named with its reason.
 _NAMED_GAP = re.compile(r"不明\(理由:(.*)\)[。\s]*", re.DOTALL)
 # Words that end a clause and leave its matter open. That a place or an address is unknown is a finding.
@@ -51,6 +51,8 @@ _FILLERS = frozenset(  # released
     }
 )
 _NOTHING = frozenset({"なし", "特になし", "該当なし"})
+# Earlier releases served these in place of a blank, and a program may send them back.
+SERVED_GAPS = ("原因は、調査中です。", "再発防止策は、検討中です。")
 _ENDINGS = re.compile("(?:です|である|でした|となっています)$")
 
 
@@ -115,10 +117,17 @@ def is_named_gap(text: str) -> bool:
 def states_a_fact(text: str) -> bool:
     """Whether an answer says more than that something is not known, or that there is none."""
     is_open = is_named_gap(text) or re.fullmatch(f"(現在|現時点)?(では?|は)?、?{LEFT_OPEN}.*", text.strip())
-    return _says_something(text) and not (is_open or has_blank(text) or letters(text) in _NOTHING)
+    is_blank = has_blank(text) or text in (*SERVED_GAPS, NOT_STATED)
+    return _says_something(text) and not (is_open or is_blank or letters(text) in _NOTHING)
 
 
 def _is_required(kind: str, row: StatementSection) -> bool:
+    """A blank never holds up a 速報."""
+    return kind != StatementKind.PROMPT and is_item(kind, row)
+
+
+def is_item(kind: str, row: StatementSection) -> bool:
+    """Return whether the law or the Commission's form asks for it."""
     is_detail = kind in LEAK_REPORTS and row.key in DETAILS and row.style != Style.HEAD
     return is_detail or row.key in ITEMS.get(kind, ())
 

@@ -19,16 +19,23 @@ from incidents.cases import figures
 from incidents.cases.services.measures import edit_measures
 from incidents.cases.services.reporting import edit_incident
 from incidents.models import LEAK_REPORTS, Counted, Incident, IncidentStatus, Measure, Statement, StatementSection
+from incidents.models.statements import UNKNOWN_YET
 from incidents.publication.publishing import PUBLISHING, names_in
 from incidents.publication.wording import FOR_OUTSIDE
 from incidents.statements import completeness
 from incidents.statements.checks import drafted_now, known_day, require_known, sections_to_edit, wording_of
-from incidents.statements.composition import PENDING
+from incidents.statements.choices import RESPONSE, Choices, store_choices
 from incidents.statements.contacts import printed_contact
 from incidents.statements.facts import facts_of
-from incidents.statements.form_items import UNKNOWN_YET
 from incidents.statements.joint_releases import incidents_of
-from incidents.statements.services import Words, draft_statement, edit_statement, redraft_section, refresh_statement
+from incidents.statements.services import (
+    Words,
+    draft_statement,
+    edit_statement,
+    redraft_section,
+    refresh_statement,
+    take_sections,
+)
 from incidents.timeline.chronicle_reading import Line, read, starts_with_date
 from incidents.timeline.services import edit_timeline
 from organization import rules
@@ -75,12 +82,12 @@ def answered_since(statement: Statement, sections: Sequence[StatementSection]) -
 
 
 def _is_gap(text: str) -> bool:
-    return not text or has_blank(text) or UNKNOWN_YET in text or text in PENDING.values()
+    return not text or has_blank(text) or UNKNOWN_YET in text or text in completeness.SERVED_GAPS
 
 
 def typed_facts(statement: Statement, texts: Mapping[str, str], secondary_damage: str = "") -> dict[str, str]:
     """Those of `texts`, by key of section, that the case takes."""
-    told = {key: text for key, text in texts.items() if completeness.states_a_fact(text) and text != PENDING.get(key)}
+    told = {key: text for key, text in texts.items() if completeness.states_a_fact(text)}
     if secondary_damage:
         told["secondary_damage"] = texts.get("secondary_damage", "")
     facts = {key: told[key] for key in sorted(unknown_facts(statement) & told.keys())}
@@ -133,6 +140,8 @@ def complete_statement(
     follow_ups: Mapping[str, date | None] | None = None,
     counts: Counts | None = None,
     item_change: str = "",
+    measures_done_on: date | None = None,
+    choices: Choices | None = None,
 ) -> Statement:
     """`edit_statement` for the sections in `texts`, by key; then the draft takes the present facts.
 
@@ -164,7 +173,12 @@ def complete_statement(
         due_on=measures_due_on,
         counts=counts,
         item_change=item_change,
+        done_on=measures_done_on,
     )
+    if choices:
+        row.incident.refresh_from_db()
+        store_choices(row, choices, actor)
+        take_sections(row, actor, "redraft_section", only=RESPONSE)  # a further line alone outdates no draft
     if events:
         edit_timeline(row.incident, lines=events, actor=actor, is_public=row.kind in FOR_OUTSIDE)
     return refresh_statement(row, on=on, actor=actor)
@@ -222,6 +236,7 @@ def store_facts(
     due_on: date | None = None,
     counts: Counts | None = None,
     item_change: str = "",
+    done_on: date | None = None,
 ) -> Statement:
     """In the transaction that saved `texts` into the draft: the case takes what it lacks, and the draft its wording."""
     incident = row.incident = Incident.objects.select_for_update().get(pk=row.incident_id)
@@ -252,7 +267,8 @@ def store_facts(
                 raise ValidationError({"text_discovered": refusal.messages}) from refusal
             raise
         require_known(incident, row.paper_day)
-    _store_lines(incident, facts, is_public=row.kind in FOR_OUTSIDE, due_on=due_on, on=on, actor=actor)
+    days = {"due_on": due_on, "done_on": done_on}
+    _store_lines(incident, facts, is_public=row.kind in FOR_OUTSIDE, days=days, on=on, actor=actor)
     for key in dict.fromkeys([*facts, "persons"] if counts else facts):
         row = redraft_section(row, key=key, actor=actor)
     if facts or columns or counts:
@@ -261,18 +277,24 @@ def store_facts(
 
 
 def _store_lines(
-    incident: Incident, facts: Mapping[str, str], *, is_public: bool, due_on: date | None, on: date, actor: Actor
+    incident: Incident,
+    facts: Mapping[str, str],
+    *,
+    is_public: bool,
+    days: Mapping[str, date | None],
+    on: date,
+    actor: Actor,
 ) -> None:
     for key, text in facts.items():
         if key in EVENTS:
             edit_timeline(incident, lines=event_lines(text, incident), actor=actor, is_public=is_public)
         for line in measure_lines(text) if key in MEASURES else ():
-            edit_measures(incident, values={"text": line, "due_on": due_on}, on=on, actor=actor)
+            edit_measures(incident, values={"text": line, **days}, on=on, actor=actor)
 
 
 def measure_lines(text: str) -> list[str]:
     """Without typed bullets and numbers: the layout adds its own."""
-    lines = filter(None, map(str.strip, text.replace(PENDING["after"], "").splitlines()))
+    lines = [line for line in map(str.strip, text.splitlines()) if line not in ("", *completeness.SERVED_GAPS)]
     return [re.sub(r"^(・|[（(]\d+[）)])\s*", "", line) for line in lines]
 
 

@@ -1,7 +1,7 @@
 """書類の下書き: the sections of a sheet from the facts, in the layout of the paper's day; what is unknown stays empty.
 
-In a 速報 what is unknown reads 「調査中」. What no fact of the case can say (a telephone number) is marked to be
-filled in.
+It prints labels and entered values, and no claim of what somebody did. What no fact of the case can say (a telephone
+number) is marked to be filled in.
 """
 
 import re
@@ -11,30 +11,30 @@ from typing import Any
 
 from common.leaks import DATA_NAMES, NOTICE_ARTICLES, Law
 from common.publication import awaits_upload
-from common.wareki import BLANK, format_date
+from common.wareki import format_date
 from incidents.models import (
-    Audience,
     CauseCertainty,
     Counted,
     IncidentStatus,
-    Means,
     NoticeExemption,
     Publication,
+    Recipient,
     Recovery,
     SecondaryDamage,
     StatementKind,
     Strand,
-    Telling,
 )
 from incidents.models.quantities import count_words
-from incidents.publication.wording import LETTER_TITLE, OPEN_ADDRESSES, public_title, public_words
+from incidents.models.statements import UNKNOWN_YET
+from incidents.publication.polite_style import plain_sentences
+from incidents.publication.wording import LETTER_TITLE, public_title, public_words
 from incidents.statements import citing, joint_sections, particulars
 from incidents.statements.contacts import contact_unit, printed_contact
 from incidents.statements.facts import Facts
-from incidents.statements.form_items import LAW, UNKNOWN_YET, WITHDRAWN
+from incidents.statements.form_items import LAW, WITHDRAWN
 from incidents.statements.joint_sections import Drafted
-from incidents.statements.outside import DONE
-from incidents.statements.telling_lines import former_count_note, official_line, public_line
+from incidents.statements.outside import DONE, public_lines
+from incidents.statements.telling_lines import reported_lines
 from incidents.timeline import printed_rows
 from incidents.timeline.printed_rows import Entry
 from printing.prose.filling import TO_FILL
@@ -58,16 +58,9 @@ _ADVICE = {
     "has_my_number": "個人番号が不正に使われるおそれがあるときは、番号の変更を請求できますので、ご相談ください。",
     "is_attack": "心当たりのないメールの添付ファイルやリンクは、開かないでください。",
 }
-# What a press release says of the facts that it must tell and that the case still lacks.
-PENDING = {
-    "persons": UNKNOWN_YET,
-    "data_items": UNKNOWN_YET,
-    "cause": "原因は、調査中です。",
-    "after": "再発防止策は、検討中です。",
-}
-_UNPUBLISHED = {
-    Publication.AT_ONCE.value: "未公表（速やかに公表する予定）",
-    Publication.BATCH.value: "未公表（他の事故とまとめて公表する予定）",
+_PLANNED = {
+    Publication.AT_ONCE.value: "公表する予定",
+    Publication.BATCH.value: "公表する予定（他の事故とまとめて公表）",
     Publication.WITHHELD.value: "公表しない",
 }
 _FOR_COUNCIL = {"persons": "件数・人数", "data_items": "個人情報の項目", "cause": "原因"}
@@ -75,8 +68,8 @@ Spec = Mapping[str, Any]
 Wording = Mapping[str, Any]
 
 
-def draft(facts: Facts, kind: str, law: str, wording: Wording) -> list[Drafted]:
-    """The sections of a sheet of `kind`, as its layout lists them; one without facts has the layout's own words."""
+def draft(facts: Facts, law: str, wording: Wording) -> list[Drafted]:
+    """The sections of a sheet, as its layout lists them; one without facts has the layout's own words."""
     facts, found = replace(facts, law=law), []
     for spec in wording["sections"]:
         if spec["key"] == "state" and not _has_state(facts, wording):
@@ -85,19 +78,13 @@ def draft(facts: Facts, kind: str, law: str, wording: Wording) -> list[Drafted]:
         is_item = spec["style"] != "head" and (spec.get("number", True) or spec["key"] in DETAILS)
         if not text and law and is_item and spec["heading"] and facts.incident.status == IncidentStatus.CANCELLED:
             text = WITHDRAWN
-        if not text and kind == StatementKind.PROMPT and is_item and spec["heading"]:
-            text = UNKNOWN_YET
-        if not text and (kind == StatementKind.PRESS_RELEASE or (kind, spec["key"]) == (StatementKind.NOTICE, "after")):
-            text = PENDING.get(spec["key"], "")
-        if not text and spec["key"] == "after" and _is_for_council(facts):
-            text = PENDING["after"]
         found.append(Drafted(spec["key"], _named(spec["heading"], law), spec["style"], text))
     return found
 
 
-def draft_jointly(all_facts: Sequence[Facts], kind: str, law: str, wording: Wording) -> list[Drafted]:
+def draft_jointly(all_facts: Sequence[Facts], law: str, wording: Wording) -> list[Drafted]:
     """As `draft`, for one incident or for the several of a joint release."""
-    drafts = [draft(facts, kind, law, wording) for facts in all_facts]
+    drafts = [draft(facts, law, wording) for facts in all_facts]
     if len(drafts) == 1:
         return drafts[0]
     titles = [public_title(facts.incident) for facts in all_facts]
@@ -107,11 +94,8 @@ def draft_jointly(all_facts: Sequence[Facts], kind: str, law: str, wording: Word
     return joint_sections.one_after_another(drafts, titles, own_keys)
 
 
-def says_the_same(key: str, drafted: str, now: str) -> bool:
+def says_the_same(drafted: str, now: str) -> bool:
     """Whether two drafts of a section tell the same. A promise that has been kept since is still true."""
-    # An earlier release left out what was still pending, which is no change of the facts.
-    if now in (f"{drafted}\n{PENDING['cause']}", drafted or PENDING["after"]):
-        return True
     if drafted.count(DONE) < now.count(DONE):
         return drafted.replace(DONE, "") == now.replace(DONE, "")
     return drafted == now
@@ -156,8 +140,12 @@ def _text(facts: Facts, law: str, spec: Spec, wording: Wording) -> str:
     elif key == "heads":
         said = "\n".join(f"{head.article}（{head.words}）" for head in facts.heads if head.law == law)
     else:
-        said = _DRAFTS[key](facts, spec, wording) if key in _DRAFTS else ""
+        said = _fact(key, facts, spec, wording) if key in _DRAFTS else ""
     return "\n".join(filter(None, [said, _named(own, law)]))
+
+
+def _fact(key: str, facts: Facts, spec: Spec, wording: Wording) -> str:
+    return _DRAFTS[key](facts, spec, wording) or (UNKNOWN_YET if facts.incident.is_investigated(key) else "")
 
 
 def _day(facts: Facts, spec: Spec, wording: Wording) -> str:
@@ -173,22 +161,21 @@ def _overview(facts: Facts, spec: Spec, wording: Wording) -> str:
         lines.append(particulars.days_sentence(incident))
     if not _has_state(facts, wording):
         lines.append(_state(facts, spec, wording))
-    if facts.has_particulars and facts.law:
-        lines += particulars.for_commission(incident)
+    if facts.law and incident.recipient not in ("", Recipient.NOBODY):
+        lines.append(f"漏えい先：{incident.get_recipient_display()}")
     if _is_for_council(facts):
-        days = {"発生日": incident.occurred_words, "発覚日": incident.first_known_on.told()}
+        days = {"発生日": incident.occurred_words, "発覚日": incident.noticed_on.told()}
         lines += [f"{label}：{day}" for label, day in days.items() if day]
+        lines += [] if incident.noticed_on else particulars.known_days(incident)
         for key, label in _FOR_COUNCIL.items():
-            if key not in _keys(wording) and (words := _DRAFTS[key](facts, spec, wording)):
+            if key not in _keys(wording) and (words := _fact(key, facts, spec, wording)):
                 lines.append(f"{label}：{words}")
-        if not incident.cause and "cause" not in _keys(wording):
-            lines.append(PENDING["cause"])
     return "\n".join(filter(None, lines))
 
 
 def _is_for_council(facts: Facts) -> bool:
     """Say whether it is a report to the council that is worded from the facts, unlike one from a published paper."""
-    return facts.has_particulars and facts.kind == StatementKind.COUNCIL_REPORT and facts.incident.has_private_note
+    return facts.kind == StatementKind.COUNCIL_REPORT and facts.incident.has_private_note
 
 
 def _keys(wording: Wording) -> set[str]:
@@ -206,15 +193,19 @@ def _state(facts: Facts, spec: Spec, wording: Wording) -> str:
     harm = particulars.harm_predicate(incident)
     is_in_lead = any("{harm}" in section.get("text", "") for section in wording["sections"])
     lines = []
-    if harm and facts.has_particulars and not (facts.law or is_in_lead):
+    if harm and not (facts.law or is_in_lead):
         lines.append(f"この事故により、個人情報{harm}。")
-    lines += particulars.sentences(facts) if facts.has_particulars else ()
-    lines += [_RECOVERY.get(incident.recovery, ""), incident.recovery_note]
+    lines += particulars.sentences(facts)
+    # A note such as 「23日に回収」 is no sentence, and without its label would read as done.
+    label = "回収・削除の経過：" if plain_sentences(incident.recovery_note) else ""
+    lines += [_RECOVERY.get(incident.recovery, ""), label + incident.recovery_note]
     if "secondary_damage" not in _keys(wording):
-        lines += [_DAMAGE.get(incident.secondary_damage, ""), incident.secondary_damage_note]
+        damage = [_DAMAGE.get(incident.secondary_damage, ""), incident.secondary_damage_note]
+        is_open = incident.is_investigated("secondary_damage") and not any(damage)
+        lines += [f"二次被害：{UNKNOWN_YET}"] if is_open else damage
     if "other" not in _keys(wording):
         lines.append(incident.remarks)
-    if harm and facts.law and (facts.details or facts.has_particulars):
+    if harm and facts.law:
         lines.append(f"事故の態様：個人情報の{incident.harm_words}")
     return "\n".join(filter(None, lines))
 
@@ -222,7 +213,7 @@ def _state(facts: Facts, spec: Spec, wording: Wording) -> str:
 def _course(facts: Facts, spec: Spec, wording: Wording) -> str:
     entries = facts.strands[Strand.COURSE]
     has_usage = any(section["key"] == "usage" for section in wording["sections"])
-    if facts.has_particulars and facts.kind == StatementKind.COUNCIL_REPORT and not has_usage:
+    if facts.kind == StatementKind.COUNCIL_REPORT and not has_usage:
         entries = printed_rows.in_order([*entries, *facts.strands[Strand.USAGE]])
     return _rows(entries, spec, wording)
 
@@ -238,29 +229,18 @@ def _rows(entries: list[Entry], spec: Spec, wording: Wording) -> str:
 
 
 def _response(facts: Facts, spec: Spec, wording: Wording) -> str:
-    """What the ward did, and whom it told."""
+    """The lines that the office has ticked or written. Those of an incident from a published table are its own."""
     lines = facts.strands[Strand.RESPONSE]
+    if facts.incident.has_private_note and not facts.law:
+        lines = list(public_lines(lines))
     typed = [(line.day, line.text) for line in lines]
-    told: list[Entry] = []
-    for telling in facts.tellings:
-        line = Entry(telling.told_on, "", _telling_line(telling, facts))
-        # The very same line is printed once, as for reports under two laws on one day. Each batch of persons counts.
-        if telling.persons or not (line in told or (line.day, line.text) in typed):
-            told.append(line)
-    repeats_day = facts.has_particulars and spec["style"] != "timeline"
+    told = [Entry(row.told_on, "", row.public_text) for row in facts.tellings if row.public_text]
+    told = [line for line in told if (line.day, line.text) not in typed]
+    repeats_day = spec["style"] != "timeline"
     rows = printed_rows.by_column(printed_rows.in_order([*lines, *told]), facts.last_day, repeats_day=repeats_day)
     if spec["style"] == "timeline":
         return printed_rows.written(rows)
     return "\n".join(spec.get("mark", "") + "　".join(filter(None, [row.when, row.text])) for row in rows)
-
-
-def _telling_line(telling: Telling, facts: Facts) -> str:
-    hides_name = facts.incident.has_private_note
-    if facts.kind == StatementKind.PRESS_RELEASE:
-        line = public_line(telling, hides_name=hides_name, is_polite=facts.has_polite_rows)
-    else:
-        line = official_line(telling, hides_name=hides_name)
-    return line + former_count_note(telling, facts.counts)
 
 
 def _lost(facts: Facts, spec: Spec, wording: Wording) -> str:
@@ -270,7 +250,7 @@ def _lost(facts: Facts, spec: Spec, wording: Wording) -> str:
 def _measures(facts: Facts, spec: Spec, wording: Wording) -> str:
     """One a line, numbered where the layout says so: 「（１）…」."""
     mark = spec.get("mark", "")
-    done = facts.done_measures if facts.has_particulars and not facts.is_polite else ()
+    done = () if facts.is_polite else facts.done_measures
     return "\n".join(
         mark.replace("{n}", str(number).translate(_FULL)) + text.replace("\n", "") + (DONE if text in done else "")
         for number, text in enumerate(facts.measures, 1)
@@ -294,7 +274,7 @@ def _persons(facts: Facts, spec: Spec, wording: Wording) -> str:
     affected, handled = (facts.figures[counted] for counted in (Counted.AFFECTED, Counted.HANDLED))
     persons = count_words(count for count in facts.counts if count.counts_persons)
     others = [str(count) for count in facts.counts if not count.counts_persons]
-    if facts.law and facts.has_particulars and persons and others:  # a report's heading is 本人の数
+    if facts.law and persons and others:  # a report's heading is 本人の数
         affected = [*persons, f"（対象の数量：{'、'.join(others)}）"]
     words = [*affected, *([f"（取扱数：{'、'.join(handled)}）"] if handled and affected else [])]
     return "\n".join(words)
@@ -319,7 +299,7 @@ def _advice(facts: Facts, spec: Spec, wording: Wording) -> str:
     incident = facts.incident
     if not particulars.may_have_leaked(incident):
         return ""
-    lines = [particulars.DELETION_REQUEST] if incident.channel in OPEN_ADDRESSES else []
+    lines = [particulars.DELETION_REQUEST] if incident.asks_deletion else []
     if incident.risks_property or any("rule43-2" in (head.code, head.counterpart) for head in facts.heads):
         lines.append(particulars.payment_advice(incident))
     lines += [words for name, words in _ADVICE.items() if getattr(incident, name)]
@@ -328,17 +308,11 @@ def _advice(facts: Facts, spec: Spec, wording: Wording) -> str:
 
 def _person_response(facts: Facts, spec: Spec, wording: Wording) -> str:
     incident = facts.incident
-    told = facts.told(Audience.PERSONS)
-    entries = []
-    for telling in told:
-        line = official_line(telling) + former_count_note(telling, facts.counts) + _how(telling, facts)
-        entries.append(Entry(telling.told_on, "", line))
-    rows = printed_rows.by_column(entries, BLANK, repeats_day=facts.has_particulars)
-    lines = [f"{row.when}　{row.text}" for row in rows]
+    lines = reported_lines(facts)
     if incident.notice_exemption == NoticeExemption.DIFFICULT or (incident.notice_exemption and facts.law == Law.ACT):
         number = f"{incident.exempt_persons:,}名：" if incident.exempt_persons else ""
         lines += [number + _exemption(facts), incident.substitute_measure]
-        if facts.is_substitute_done and facts.has_particulars:
+        if facts.is_substitute_done:
             lines[-1] += DONE
     return "\n".join(filter(None, lines))
 
@@ -346,31 +320,23 @@ def _person_response(facts: Facts, spec: Spec, wording: Wording) -> str:
 def _exemption(facts: Facts) -> str:
     """Return the ground with its article. The choice's label numbers it as 法第68条第2項 does, and no other law."""
     label = facts.incident.get_notice_exemption_display()
-    if not (facts.has_particulars and facts.law):
+    if not facts.law:
         return label
     ground, _, number = label.removesuffix("）").partition("（")
     clause = number if facts.law == Law.ACT else "ただし書"
     return f"{ground}（{citing.in_full(NOTICE_ARTICLES[Law(facts.law)])}{clause}）"
 
 
-def _how(telling: Telling, facts: Facts) -> str:
-    """Return the means, unless it was the usual letter, and what the persons were asked to do."""
-    parts = [] if telling.means in ("", Means.LETTER) else [f"方法：{telling.get_means_display()}"]
-    if telling.asked:
-        parts.append(f"依頼事項：{telling.asked}")
-    return f"（{'、'.join(parts)}）" if parts and facts.has_particulars else ""
-
-
 def _publication(facts: Facts, spec: Spec, wording: Wording) -> str:
     """What was published by the day of the paper; a decision alone is an intention."""
     published = facts.incident.published_on
-    lines = [f"{format_date(day, 'weekday')}プレスリリースにより公表" for day in facts.released_on]
+    days = [f"{format_date(day)}　プレスリリース" for day in facts.released_on]
     is_up = facts.incident.corrected_on or not awaits_upload("public_entry", "incidents", facts.incident.token)
     if is_up and published.start and published.start <= facts.day and published.start not in facts.released_on:
-        lines.append(f"{published.told()}公表")
-    if facts.incident.held_until and not lines:
-        return "未公表（公表を保留中）"
-    return "\n".join(lines) or _UNPUBLISHED.get(facts.incident.publication, "")
+        days.append(published.told())
+    if days:
+        return f"公表済み（{'、'.join(days)}）"
+    return "公表を保留" if facts.incident.held_until else _PLANNED.get(facts.incident.publication, "")
 
 
 _DRAFTS: dict[str, Callable[[Facts, Spec, Wording], str]] = {

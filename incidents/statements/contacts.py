@@ -9,7 +9,7 @@ from django.db.models.functions import Length
 from django.utils import timezone
 
 from common.repeated_reads import read_once
-from incidents.models import Incident
+from incidents.models import LEAK_REPORTS, Incident, Statement, StatementSection
 from organization.models import Assignment, Role, User
 from organization.models.departments import Department, successors_on
 from organization.models.users import in_service
@@ -53,6 +53,22 @@ def contact_on(contact: str, day: date) -> str:
 def contact_unit(departments: Sequence[str]) -> str:
     """Propose the first that is no school, whose name and telephone would tell the public whose pupils they are."""
     return next((name for name in departments if not _SCHOOL.search(name)), "")
+
+
+def last_telephone(incident: Incident) -> str:
+    """Return the number that the 課's last incident gave, to offer it."""
+    earlier = Incident.objects.filter(department__isnull=False, department=incident.department_id).exclude(telephone="")
+    return earlier.values_list("telephone", flat=True).first() or ""
+
+
+def last_mail_address() -> str:
+    """Return the office's line メール in its last report to the Commission, to offer it. A leaver's is not offered."""
+    reports = Statement.objects.issued().filter(kind__in=LEAK_REPORTS)
+    sections = StatementSection.objects.filter(statement__in=reports, key="contact", is_removed=False)
+    last = sections.order_by("-statement").first()
+    if last is None or leavers_in(last.text):
+        return ""
+    return str(dict(_PERSONAL_LINE.findall(last.text)).get("メール", ""))
 
 
 def leavers_in(contact: str) -> list[str]:

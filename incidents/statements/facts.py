@@ -4,9 +4,12 @@ from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import date
 
+from django.db.models import OuterRef, Subquery
+
 from common.leaks import Head
 from common.repeated_reads import read_once
 from common.wareki import BLANK, PartialDate
+from dispatches.models import Dispatch
 from incidents.duties import found_heads
 from incidents.duties.facts import persons_of
 from incidents.models import (
@@ -15,6 +18,7 @@ from incidents.models import (
     Incident,
     IncidentDepartment,
     Quantity,
+    Statement,
     StatementKind,
     Strand,
     Telling,
@@ -39,10 +43,10 @@ class Facts:
     departments: Sequence[str]
     heads: Sequence[Head]
     released_on: Sequence[date]  # the days of its press releases
+    notices: Sequence[Statement] = ()  # its sent letters, each with the `options` and the `way` of its dispatch
     is_one_person: bool = False
     has_unworded_lines: bool = False
     is_polite: bool = False  # `incidents.statements.outside.for_outside` has made them
-    has_polite_rows: bool = False  # and has put the timeline into です・ます too
     # Of the paper that is drafted: the law of a report, and `incidents.statements.form_items.details_of`.
     law: str = ""
     details: Mapping[str, str] = field(default_factory=dict)
@@ -50,7 +54,6 @@ class Facts:
     is_substitute_done: bool = False  # the measure that takes the place of a notice
     counts: Sequence[Quantity] = ()  # the affected figures
     kind: str = ""
-    has_particulars: bool = False  # as the paper has
     stored_keys: Collection[str] = ()  # of the paper's sections, once it is saved
 
     @property
@@ -58,10 +61,6 @@ class Facts:
         """The day of the last line of 経緯, which lends its year to the lists below it."""
         days = [entry.day for entry in self.strands[Strand.COURSE] if entry.day]
         return days[-1] if days else BLANK
-
-    def told(self, *audiences: Audience) -> list[Telling]:
-        """The tellings to some audiences."""
-        return [one for one in self.tellings if one.audience in audiences]
 
 
 @read_once
@@ -81,7 +80,8 @@ def facts_of(incident: Incident, day: date) -> Facts:
     quantities = quantities_of(incident)
     persons = persons_of(quantities)
     figures = {counted: count_words(row for row in quantities if row.counted == counted) for counted in Counted.values}
-    releases = statements_about(incident).as_of(day).filter(kind=StatementKind.PRESS_RELEASE)
+    papers = _sent_papers(incident, day)
+    releases = [paper for paper in papers if paper.kind == StatementKind.PRESS_RELEASE]
     standing = list(incident.measures.filter(is_removed=False))
     measures = [measure for measure in standing if not measure.is_substitute]
     done = [measure for measure in standing if measure.done_on and measure.done_on <= day]
@@ -98,9 +98,16 @@ def facts_of(incident: Incident, day: date) -> Facts:
         departments=[name for share in shares for name in _names(share, day)],
         heads=found_heads(incident),
         released_on=sorted({row.sent_on for row in releases if row.sent_on}),
+        notices=[paper for paper in papers if paper.kind == StatementKind.NOTICE],
         is_one_person=bool(persons and persons.most == 1 and not persons.beside),
         has_unworded_lines=any(not one.is_worded and one.strand != Strand.USAGE for one in events),
     )
+
+
+def _sent_papers(incident: Incident, day: date) -> list[Statement]:
+    dispatch = Dispatch.objects.filter(kind=Statement.PAPER_KIND, row=OuterRef("pk"))
+    papers = statements_about(incident).as_of(day).filter(kind__in=(StatementKind.PRESS_RELEASE, StatementKind.NOTICE))
+    return list(papers.annotate(**{name: Subquery(dispatch.values(name)[:1]) for name in ("options", "way")}))
 
 
 def _names(share: IncidentDepartment, day: date) -> list[str]:

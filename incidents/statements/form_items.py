@@ -20,7 +20,6 @@ from incidents.duties.standing import duties_of
 from incidents.models import (
     LEAK_REPORTS,
     ActorKind,
-    Audience,
     Incident,
     IncidentStatus,
     Statement,
@@ -28,10 +27,12 @@ from incidents.models import (
     StatementSection,
     Strand,
 )
-from incidents.publication.wording import MEDIA
+from incidents.models.statements import NOT_STATED, UNKNOWN_YET
+from incidents.publication.wording import public_actor
 from incidents.statements import citing
 from incidents.statements.contacts import printed_contact
 from incidents.statements.facts import Facts
+from incidents.statements.particulars import known_days
 from incidents.timeline import printed_rows
 from organization.models import Department
 from organization.municipality import organ_name, signature
@@ -40,11 +41,16 @@ from printing.prose.filling import TO_FILL
 from records.sheets.kinds.base import partner_named
 
 LAW = "law"  # the key of what stands for {law} in a layout
-UNKNOWN_YET = "調査中"
 WITHDRAWN = "取下げのため、記載事項なし"
 FACILITY = "施設　"  # begins the line of 報告者 that names a hospital or clinic
 # Where the incident does not say these, a later report repeats what was typed into the last one.
 _CARRIED = ("finder", "media", "contact", "reporter", "contractor")
+# What the office may choose in place of what the stored papers and days give.
+REPORT_TYPES: dict[str, tuple[str, str]] = {
+    StatementKind.PROMPT: ("新規・速報", "続報・速報"),
+    StatementKind.FINAL: ("新規・確報（速報を兼ねる）", "続報・確報"),
+}
+PUBLICATIONS = ("公表済み", "公表する予定", "公表しない", "公表するかどうかは未決定")
 _NAMES = {StatementKind.PROMPT.value: "速報", StatementKind.FINAL.value: "確報"}
 
 
@@ -99,8 +105,8 @@ def _report(statement: Statement, facts: Facts) -> dict[str, str]:
         "occurred": incident.occurred_words,
         "discovered": _discovered(incident),
         "finder": incident.finder,
-        "contractor": _contractor(incident, statement.has_particulars),
-        "media": incident.media or MEDIA.get(incident.channel, ""),
+        "contractor": _contractor(incident),
+        "media": incident.media,
         "events": _events(facts),
         "contact": f"{_contact()}\n担当者　{TO_FILL}\nメール　{TO_FILL}",
     }
@@ -109,13 +115,11 @@ def _report(statement: Statement, facts: Facts) -> dict[str, str]:
     if incident.status == IncidentStatus.CANCELLED:
         found["report_type"] += f"\nこれまでの報告を取り下げます。理由：{incident.cancel_reason}"
         found["heads"] = WITHDRAWN
-        found |= _withdrawn_items(facts) if statement.has_particulars else {}
-    notices = [row.sent_on for row in before if row.kind == StatementKind.NOTICE and row.sent_on]
-    if notices and not facts.told(Audience.PERSONS):
-        found["person_response"] = "\n".join(f"{format_date(day)}　本人に文書で通知" for day in dict.fromkeys(notices))
+        found |= _withdrawn_items(facts)
     reports = [row for row in earlier or before if row.kind in LEAK_REPORTS and row.sent_on]
     for section in _carried(reports[-1]) if reports else ():
-        if (not found[section.key] or TO_FILL in found[section.key]) and section.text != UNKNOWN_YET:
+        is_stated = section.text not in ("", UNKNOWN_YET) and NOT_STATED not in section.text
+        if is_stated and (not found[section.key] or TO_FILL in found[section.key]):
             found[section.key] = section.text
     return found
 
@@ -156,33 +160,33 @@ def _carried(report: Statement) -> list[StatementSection]:
 
 
 def _report_type(kind: str, earlier: Sequence[Statement]) -> str:
+    first, later = REPORT_TYPES[kind]
     if earlier and (day := earlier[-1].left_on):
-        return f"続報・{_NAMES[kind]}（前回の報告：{format_date(day)}の{_NAMES[earlier[-1].kind]}）"
-    return "新規・確報（速報を兼ねる）" if kind == StatementKind.FINAL else "新規・速報"
+        return f"{later}（前回の報告：{format_date(day)}の{_NAMES[earlier[-1].kind]}）"
+    return first
 
 
 def _no_head(incident: Incident, law: str) -> str:
     rule = citing.in_full(next(head.article for head in HEADS if head.law == law)).rpartition("第")[0]
     if any(question.head.law == law for question in duties_of(incident, timezone.localdate()).unsettled):
-        return f"報告対象事態（{rule}各号）に該当するかどうかは{UNKNOWN_YET}"
+        return f"報告対象事態（{rule}各号）への該当：未判定"
     return f"報告対象事態（{rule}各号）に該当しない漏えい等事案"
 
 
 def _discovered(incident: Incident) -> str:
-    first, department = incident.first_known_on.told(), incident.department_knew_on.told()
-    lines = [first, *([f"所管課が知った日：{department}"] if department and department != first else [])]
+    lines = [incident.noticed_on.told(), *known_days(incident)]
     if incident.reportable_on:
         lines.append(f"報告の対象と知った日：{format_date(incident.reportable_on)}（{incident.reportable_reason}）")
-    return "\n".join(lines)
+    return "\n".join(filter(None, lines))
 
 
-def _contractor(incident: Incident, has_particulars: bool) -> str:
+def _contractor(incident: Incident) -> str:
     if incident.actor in (ActorKind.WARD, ActorKind.RECIPIENT):
-        return "なし"
+        return f"発生元：{public_actor(incident.actor_words)}" if incident.outsourcing_id else "なし"
     name = incident.partner.name if incident.partner else f"名称　{TO_FILL}"
     if not incident.partner and incident.actor != ActorKind.SUBCONTRACTOR and (contract := contract_of(incident)):
         name = name if contract.partner_is_open else contract.partner_name or name
-    if has_particulars and incident.actor == ActorKind.SUBCONTRACTOR:
+    if incident.actor == ActorKind.SUBCONTRACTOR:
         name = _with_prime_contractor(incident, name)
     return f"あり：{incident.actor_words}\n{name}"
 

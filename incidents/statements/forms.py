@@ -31,10 +31,13 @@ from incidents.models import (
     StatementSection,
     Style,
 )
+from incidents.models.statements import NOT_STATED, OWN_WORDS, UNKNOWN_YET
 from incidents.publication.publishing import PUBLISHING, names_in
 from incidents.publication.services.publishing import is_published
+from incidents.publication.wording import MEDIA
 from incidents.statements.checks import has_letterhead, sections_to_edit, wording_of
-from incidents.statements.completeness import UNHEADED, is_named_gap, missing_parts, states_a_fact
+from incidents.statements.choice_forms import LINES_HEADING, ChoicesForm
+from incidents.statements.completeness import SERVED_GAPS, UNHEADED, is_item, is_named_gap, missing_parts, states_a_fact
 from incidents.statements.completion import (
     COLUMNS,
     EVENTS,
@@ -45,8 +48,7 @@ from incidents.statements.completion import (
     measure_lines,
     unknown_facts,
 )
-from incidents.statements.composition import PENDING
-from incidents.statements.form_items import UNKNOWN_YET
+from incidents.statements.contacts import last_mail_address
 from incidents.statements.joint_releases import candidates, incidents_of
 from incidents.statements.open_items import DAY, OpenItemsForm
 from incidents.statements.paper_kind import RECIPIENTS
@@ -66,7 +68,8 @@ _HINTS = {
 }
 _HELP = {
     "to": "個人の氏名や住所は入力しません。事故の書類は暗号化されず、発出後は消去できません。",
-    "changes": "訂正または続報の場合に、どこが変わったかを記載します。",
+    "changes": "1行に1つ入力します。",
+    OWN_WORDS: "前回の後に分かったことや行ったことを、文で入力します。",
     "finder": "例：職員、委託先、本人、本人以外の住民。氏名は入力しません。",
     "media": "例：紙、電子メール、USBメモリ",
     "contact": "他の課を問合せ先にする場合は、課名、所在地および電話番号を併せて変更します。",
@@ -79,6 +82,7 @@ _FACT_HELP = {
     **dict.fromkeys(EVENTS, _EVENTS_HELP),
 }
 _SHORT = {"basis", "report_type", "reporter", "heads", "occurred", "discovered", "finder", "contractor", "media"}
+_MEASURE_DAYS = {"measures_due_on": "再発防止策の実施期限", "measures_done_on": "再発防止策の完了日"}
 _BLANK = re.compile(rf"(\S+)　{TO_FILL}")
 _ROWS = {Style.HEAD: 2, Style.LIST: 5, Style.PROSE: 6, Style.TIMELINE: 8}
 
@@ -186,7 +190,7 @@ def _has_labelled_blanks(section: StatementSection) -> bool:
     return bool(section.heading and blanks) and all(map(_BLANK.fullmatch, blanks))
 
 
-class CompleteStatementForm(ItemsForm, CountForm, OpenItemsForm):
+class CompleteStatementForm(ItemsForm, CountForm, OpenItemsForm, ChoicesForm):
     """必要事項の入力: what a draft, saved or not, still lacks. What may stay unknown, or is known, is folded away."""
 
     number = forms.CharField(label="文書番号", max_length=40, required=False)
@@ -197,7 +201,7 @@ class CompleteStatementForm(ItemsForm, CountForm, OpenItemsForm):
 
     def __init__(self, *args: Any, statement: Statement, actor: User, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
-        self.optional_notes = {"measures_due_on": "再発防止策と併せて入力"}
+        self.optional_notes = {"measures_due_on": "未実施の場合に入力", "measures_done_on": "実施済みの場合に入力"}
         self.templates: dict[str, list[str]] = {}  # by key, the lines of a section whose blanks are asked one by one
         self.statement, sections, is_headed = statement, sections_to_edit(statement), has_letterhead(statement)
         self.needed = frozenset(one.field for one in missing_parts(statement, sections, has_letterhead=is_headed))
@@ -205,13 +209,17 @@ class CompleteStatementForm(ItemsForm, CountForm, OpenItemsForm):
             del self.fields["number"], self.fields["seal"]
         if "issuer" not in self.needed:
             del self.fields["issuer"]
+        self.unknown = unknown_facts(statement)
+        self.gaps: dict[str, str] = {}  # by key, what stands in a section whose field is left empty
         first = set(self.fields) | self._ask_sections(sections, actor, is_headed=is_headed)
+        self.ask_choices(sections, self.unknown)
+        first |= set(self.choice_names)
         if "text_secondary_damage" in self.needed and "secondary_damage" in self.fields:
             self.needed = self.needed - {"text_secondary_damage"} | {"secondary_damage"}
             first.add("text_secondary_damage")
-        if "text_other" in self.needed and not self.initial.get("text_other"):
-            self.initial["text_other"] = "なし"
-        first.add("measures_due_on" if first & {f"text_{key}" for key in MEASURES} else "")
+        self.proposed = self._propose_texts()
+        if first & {f"text_{key}" for key in MEASURES}:
+            first |= set(_MEASURE_DAYS)
         folded = tuple(name for name in self.fields if name not in {*first, *self.needed, *self.count_names[1:]})
         known = self._offer_account({section.key for section in sections})
         self.ask_item_change(statement.incident, "fact_data_items")
@@ -221,32 +229,45 @@ class CompleteStatementForm(ItemsForm, CountForm, OpenItemsForm):
         asked = {name.removeprefix("text_") for name in self.fields if name.startswith("text_") or name == "persons"}
         answered = [row.key for row in sections if not (row.follow_up_on or row.key in asked)]
         self.SECTIONS = (
-            ("調査中の項目（判明している場合に入力）", folded),
+            (LINES_HEADING, tuple(self.line_names)),
+            ("未入力の項目（判明している場合に入力）", folded),
             ("入力済みの内容の変更、経緯の追加", known),
             ("入力済みの項目に、未判明の点がある場合", tuple(f"open_{key}" for key in answered)),
         )
 
+    def _propose_texts(self) -> dict[str, str]:
+        """Fill in, by key of section, the likely answers to what must be answered. These fields are in view."""
+        likely = {"other": "なし", "media": MEDIA.get(self.statement.incident.channel, "")}
+        names = {key: f"text_{key}" for key in likely}
+        texts = {key: likely[key] for key, name in names.items() if name in self.needed and not self.initial.get(name)}
+        self.initial |= {names[key]: text for key, text in texts.items()}
+        blanks = {key: "\n".join(lines) for key, lines in self.templates.items()}
+        return texts | {key: text.replace(TO_FILL, self._left_blank(key)) for key, text in blanks.items()}
+
     def _ask_sections(self, sections: list[StatementSection], actor: User, *, is_headed: bool) -> set[str]:
         """A field for each gap; the names of those that stay in view, though the paper can leave without them."""
         statement, first = self.statement, set()
-        facts = unknown_facts(statement)
         for section in self._still_to_ask(sections):
-            key, is_fact = section.key, section.key in facts
-            is_pending = section.text in (UNKNOWN_YET, *PENDING.values())
-            is_open = is_pending or (key in EVENTS and is_fact and not section.text)
-            is_asked = f"text_{key}" in self.needed or is_open or section.follow_up_on
+            key = section.key
+            is_fact = key in self.unknown
+            is_gap = section.text in ("", UNKNOWN_YET, *SERVED_GAPS)
+            is_open = is_gap and (is_fact or is_item(statement.kind, section))
+            is_asked = f"text_{key}" in self.needed or is_open or section.follow_up_on or key == OWN_WORDS
+            if key == OWN_WORDS or self.choose_text(section):
+                first.add(f"text_{key}")
             if is_asked and key == "persons" and is_fact and "text_persons" not in self.data:
                 self._ask_persons()
                 if section.follow_up_on or statement.kind != StatementKind.PROMPT:
                     first.add("persons")
             elif _has_labelled_blanks(section):
                 self._ask_blanks(section, actor)
-            elif is_asked:
+                first |= {name for name in self.fields if name.startswith(f"blank_{key}_")}
+            elif is_asked and f"text_{key}" not in self.fields:
                 self._ask(section, is_fact=is_fact)
             if key in EVENTS or section.follow_up_on or (is_fact and statement.kind != StatementKind.PROMPT):
                 first.add(f"text_{key}")
             if key == "discovered" and "text_discovered" in self.fields:
-                first.add(self._ask_day_of_discovery(section))
+                first.add(self._ask_day_of_discovery())
             if is_headed and key == "contact" and (statement.law or not statement.incident.contact):
                 first.add(self._offer_contact(section))
         return first
@@ -306,11 +327,16 @@ class CompleteStatementForm(ItemsForm, CountForm, OpenItemsForm):
         names = [name for figure in given.get("quantities", ()) for name in names_in(figure.of_what)]
         if names and self.statement.incident.publication in PUBLISHING:
             self.add_error("persons", f"「{names[0]}」は名前のようです。除くか、「事故を編集」で入力してください。")
-        if "measures_due_on" in self.data and "measures_due_on" in given and not given.get("open_measures"):
+        if (done_on := given.get("measures_done_on")) and done_on > timezone.localdate():
+            self.add_error("measures_done_on", "完了日が未来の日付です。未実施の場合は、実施期限に入力してください。")
+        is_dated = done_on or given.get("open_measures")
+        if "measures_due_on" in self.data and "measures_due_on" in given and not is_dated:
             typed = "\n".join(self.cleaned_data.get(f"text_{key}", "") for key in MEASURES)
             day, occurred_on = self.cleaned_data["measures_due_on"], self.statement.incident.occurred_on.start
             if states_a_fact("\n".join(measure_lines(typed))) and not (day and day >= (occurred_on or day)):
-                self.add_error("measures_due_on", "再発防止策の期限（事故の発生日以降の日）を入力してください。")
+                self.add_error(
+                    "measures_due_on", "再発防止策の期限（事故の発生日以降の日）か、完了日を入力してください。"
+                )
         for name in self.cleaned_data.keys() & {f"text_{key}" for key in EVENTS}:
             try:
                 event_lines(self.cleaned_data[name], self.statement.incident)
@@ -318,14 +344,11 @@ class CompleteStatementForm(ItemsForm, CountForm, OpenItemsForm):
                 self.add_error(name, fault)
         return self.cleaned_data
 
-    def _ask_day_of_discovery(self, section: StatementSection) -> str:
+    def _ask_day_of_discovery(self) -> str:
         """The name of its field, which takes a date and is never folded away: the deadlines count from that day."""
         field = self.fields["text_discovered"]
         field.widget = forms.TextInput(attrs=ECHO)
         field.help_text = f"報告期限の起算日です。年月日まで入力します。{field.help_text}"
-        if section.text == UNKNOWN_YET:
-            self.initial["text_discovered"] = ""
-            self.optional_notes["text_discovered"] = f"空欄の場合は「{UNKNOWN_YET}」"
         return "text_discovered"
 
     def _offer_contact(self, section: StatementSection) -> str:
@@ -355,7 +378,15 @@ class CompleteStatementForm(ItemsForm, CountForm, OpenItemsForm):
                     required=False,
                     initial=actor.name if blank[1] == "担当者" else None,
                 )
-                self.needed |= {name}
+                if blank[1] == "メール" and (address := last_mail_address()):
+                    self.fields[name].initial = address
+                    self.fields[name].help_text = "前回の報告で入力したアドレスです。"
+                if self._left_blank(section.key) == TO_FILL:
+                    self.needed |= {name}
+
+    def _left_blank(self, key: str) -> str:
+        """A contractor that nobody can name yet holds up no 速報."""
+        return NOT_STATED if (self.statement.kind, key) == (StatementKind.PROMPT, "contractor") else TO_FILL
 
     def _ask(self, section: StatementSection, *, is_fact: bool) -> None:
         name = section.heading or UNHEADED.get(section.key, "本文")
@@ -379,7 +410,11 @@ class CompleteStatementForm(ItemsForm, CountForm, OpenItemsForm):
             help_text=hint,
         )
         if is_fact and section.key in MEASURES:
-            self.fields["measures_due_on"] = day_box("再発防止策の実施期限", required=False)
+            self.fields |= {name: day_box(label, required=False) for name, label in _MEASURE_DAYS.items()}
+        if is_fact and section.text == section.drafted == UNKNOWN_YET:  # the mark beside the field prints that
+            self.initial[f"text_{section.key}"] = ""
+        if is_fact and section.drafted == UNKNOWN_YET:
+            self.gaps[section.key] = UNKNOWN_YET
 
     @classmethod
     def of(cls, statement: Statement) -> dict[str, Any]:
@@ -389,9 +424,7 @@ class CompleteStatementForm(ItemsForm, CountForm, OpenItemsForm):
     def clean_text_discovered(self) -> str:
         """A whole date, or words that say that it is not known."""
         text: str = self.cleaned_data["text_discovered"]
-        if not text:
-            return "" if "text_discovered" in self.needed else UNKNOWN_YET
-        if text == UNKNOWN_YET or is_named_gap(text):
+        if text in ("", UNKNOWN_YET) or is_named_gap(text):
             return text
         return format_date(WholeDateField(side=Side.PAST).clean(text))
 
@@ -404,13 +437,14 @@ class CompleteStatementForm(ItemsForm, CountForm, OpenItemsForm):
 
     def arguments(self) -> dict[str, Any]:
         """The service's arguments; what was not sent at all stays as it is."""
-        apart = {*self.count_names, "quantities", "handled", MARKER}
+        apart = {*self.count_names, "quantities", "handled", MARKER, *self.choice_names}
         given = {name: value for name, value in self.cleaned_data.items() if name in self.data and name not in apart}
         if self.has_new_counts:
             given["counts"] = Counts(self.cleaned_data["quantities"], self.cleaned_data["handled"])
         texts = {name.removeprefix("text_"): clean(given.pop(name)) for name in list(given) if name.startswith("text_")}
+        texts |= {key: gap for key, gap in self.gaps.items() if texts.get(key) == ""}
         for key, lines in self.templates.items():
-            filled = [given.pop(f"blank_{key}_{place}", "") or TO_FILL for place in range(len(lines))]
+            filled = [given.pop(f"blank_{key}_{place}", "") or self._left_blank(key) for place in range(len(lines))]
             texts[key] = "\n".join(line.replace(TO_FILL, words) for line, words in zip(lines, filled, strict=True))
         if (contact := given.pop("contact_lines", None)) is not None and "contact_lines" in self.changed_data:
             pairs = zip(self.templates["contact"], texts["contact"].split("\n"), strict=False)
@@ -423,6 +457,7 @@ class CompleteStatementForm(ItemsForm, CountForm, OpenItemsForm):
         events = given.pop("more_events", [])
         given = {name: one for name, one in given.items() if name != DAY and not name.startswith("open_")}
         given["follow_ups"] = self.follow_ups()
+        given["choices"] = self.chosen()
         return {"issuer": self.statement.issuer, **given, "texts": texts, "values": values, "events": events}
 
 

@@ -4,14 +4,16 @@ from difflib import SequenceMatcher
 
 from incidents.models import StatementSection
 from incidents.statements.completeness import states_a_fact
+from incidents.statements.form_items import PUBLICATIONS, REPORT_TYPES
 from printing.prose.filling import TO_FILL, has_blank
 
 CONFLICT = f"{TO_FILL}つぎの変更を本文に反映して、この行を削除してください："
 
 
 def refreshed(section: StatementSection, now: str) -> str:
-    """Its text with the present facts. 「なし」 or 「不明」 in place of a fact that nobody knew gives way to it."""
-    is_stopgap = section.follow_up_on or not (states_a_fact(section.text) or has_blank(section.text))
+    """Return its text with the present facts. 「なし」, 「不明」 or a choice gives way to a fact that is known now."""
+    is_chosen = any(section.text in texts for texts in (PUBLICATIONS, *REPORT_TYPES.values()))
+    is_stopgap = is_chosen or section.follow_up_on or not (states_a_fact(section.text) or has_blank(section.text))
     return now if is_stopgap else merged(section.drafted, section.text, now)
 
 

@@ -1,4 +1,4 @@
-"""The facts as a letter or a press release tells them: no line of the department's timeline, and in です・ます.
+"""The facts as outsiders are told them: no line of the department's timeline, and in です・ます.
 
 A list is put into です・ます only if each of its lines can be. Otherwise all stay as typed, as the notes that they are.
 """
@@ -8,10 +8,9 @@ from copy import copy
 from dataclasses import replace
 
 from common.wareki import BLANK
-from incidents.models import Strand, Telling
-from incidents.publication.polite_style import CAUSE, MEASURE, plain_sentences, polite, stays_a_note
+from incidents.models import Strand
+from incidents.publication.polite_style import plain_sentences, polite, stays_a_note
 from incidents.statements.facts import Facts
-from incidents.statements.telling_lines import official_line, public_line
 from incidents.timeline.printed_rows import Entry
 
 DONE = "（実施済み）"  # follows a measure; the past tense would misstate a practice that goes on
@@ -23,10 +22,9 @@ def for_outside(facts: Facts) -> Facts:
     if not facts.incident.has_private_note:
         return facts
     incident = copy(facts.incident)
-    incident.cause = polite(incident.cause, CAUSE)
-    for name in ("public_summary", "recovery_note", "secondary_damage_note", "remarks"):
+    for name in ("cause", "public_summary", "recovery_note", "secondary_damage_note", "remarks"):
         setattr(incident, name, polite(getattr(incident, name)))
-    strands = {strand: list(_public_lines(lines)) for strand, lines in facts.strands.items()}
+    strands = {strand: list(public_lines(lines)) for strand, lines in facts.strands.items()}
     facts = replace(facts, incident=incident, strands=strands, measures=_measure_lines(facts), is_polite=True)
     typed = [line.text for line in strands[Strand.COURSE] + strands[Strand.RESPONSE]]
     typed += [telling.public_text for telling in facts.tellings]
@@ -42,7 +40,7 @@ def _with_polite_rows(facts: Facts) -> Facts:
     tellings = [copy(telling) for telling in facts.tellings]
     for telling in tellings:
         telling.public_text = polite(telling.public_text)
-    return replace(facts, strands=strands, tellings=tellings, has_polite_rows=True)
+    return replace(facts, strands=strands, tellings=tellings)
 
 
 def _measure_lines(facts: Facts) -> list[str]:
@@ -55,40 +53,18 @@ def _measure_lines(facts: Facts) -> list[str]:
 
 
 def as_named(facts: Facts, text: str, *, with_measures: bool) -> Facts:
-    """Without the tellings, and the measures, of which `text` says nothing."""
+    """Return the facts without the contacts, and the measures, of which `text` says nothing."""
     measures = [one for one in facts.measures if not with_measures or _measure(one) in text or one in text]
-    tellings = [telling for telling in facts.tellings if any(words in text for words in _wordings(telling))]
+    tellings = [row for row in facts.tellings if row.public_text in text or polite(row.public_text) in text]
     return replace(facts, tellings=tellings, measures=measures)
 
 
-def before_repeats(all_facts: Sequence[Facts]) -> Iterator[Sequence[Facts]]:
-    """Yield the facts, and those before each telling that reads like an earlier one, which `as_named` keeps too."""
-    yield all_facts
-    seen = set()
-    for telling in sorted((row for facts in all_facts for row in facts.tellings), key=lambda row: row.pk):
-        words = official_line(telling, hides_name=True)
-        if words in seen:
-            yield [
-                replace(facts, tellings=[row for row in facts.tellings if row.pk < telling.pk]) for facts in all_facts
-            ]
-        seen.add(words)
-
-
-def _wordings(telling: Telling) -> list[str]:
-    return [
-        official_line(telling),
-        official_line(telling, hides_name=True),
-        public_line(telling, hides_name=True, is_polite=False),
-        public_line(telling, hides_name=True, is_polite=True),
-        polite(official_line(telling, hides_name=True)),
-    ]
-
-
 def _measure(text: str) -> str:
-    return polite(text.replace("\n", "").removesuffix("。").removesuffix("こと") + "。", MEASURE)
+    return polite(text.replace("\n", "").removesuffix("。").removesuffix("こと") + "。")
 
 
-def _public_lines(lines: Sequence[Entry]) -> Iterator[Entry]:
+def public_lines(lines: Sequence[Entry]) -> Iterator[Entry]:
+    """Yield the lines that the office has ticked or written, in its words."""
     day = BLANK
     for line in lines:
         day = line.day or day

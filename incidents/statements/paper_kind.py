@@ -17,7 +17,6 @@ from dispatches.services.rows import of_draft
 from history.facts import ChangedFact, Fact
 from history.writing import Actor
 from incidents.audiences.messages import COMMISSION
-from incidents.audiences.sequels import was_sequel_for_all
 from incidents.audiences.updates import changes_since
 from incidents.models import LEAK_REPORTS, Incident, IncidentStatus, Statement, StatementKind
 from incidents.models.tellings import Audience, Means, Reach, ReportKind, Telling
@@ -32,7 +31,6 @@ from incidents.statements.checks import behind_the_facts, finished_page, known_d
 from incidents.statements.joint_releases import incidents_of
 from incidents.statements.merging import refreshed
 from incidents.statements.recipients import notice_recipients
-from incidents.statements.telling_lines import SEQUEL_READERS
 from organization.municipality import organ_name
 
 _COMMISSION = {"audience": Audience.STATE, "name": COMMISSION, "means": Means.FORM, "is_commission": True}
@@ -206,9 +204,10 @@ def _note_telling(row: Any, dispatch: Dispatch, actor: Actor, action: str) -> No
     given = {"incident_id": row.incident_id, "persons": dispatch.options.get("persons"), "note": note}
     if (reach := (row.coverage or {}).get("reach")) in (Reach.RETURNED, Reach.TOLD):
         given["name"] = Reach(reach).label
-    elif row.kind == StatementKind.NOTICE and not dispatch.replaces_id and was_sequel_for_all(row):
-        given["name"] = SEQUEL_READERS
     telling = telling or Telling(**given, **RECIPIENTS[row.kind])
+    if dispatch.way not in ("", telling.means):  # the line for outsiders names the means
+        telling.public_text = ""
+        telling.is_worded = False
     telling.store_as(actor, action="edit_tellings", told_on=PartialDate.of(day), means=dispatch.way or telling.means)
     if dispatch.options.get("telling") != telling.pk:
         dispatch.options = {**dispatch.options, "telling": telling.pk}

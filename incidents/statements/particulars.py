@@ -5,11 +5,10 @@ from collections.abc import Iterator
 
 from common.wareki import Precision
 from incidents import occurrence
-from incidents.models import Channel, Incident, Recipient
+from incidents.models import Incident, Recipient
 from incidents.models.choices import Harm, PaymentMeans
 from incidents.models.incidents import HARMS
 from incidents.models.quantities import total_persons
-from incidents.publication.wording import OPEN_ADDRESSES, receivers_of
 from incidents.statements.facts import Facts
 
 DELETION_REQUEST = (
@@ -20,9 +19,8 @@ DELETION_REQUEST = (
 
 def sentences(facts: Facts) -> Iterator[str]:
     incident = facts.incident
-    if receivers := receivers_of(incident, facts.counts):
-        is_mail = incident.channel in (Channel.MAIL, *OPEN_ADDRESSES)
-        yield f"メールを受信した方は、{receivers}です。" if is_mail else f"受け取った方は、{receivers}です。"
+    if incident.receivers:
+        yield f"受け取った方は、{incident.receivers:,}名です。"
     if incident.is_harmless:
         yield "個人情報の漏えい、滅失および毀損はありません。"
     if incident.is_encrypted:
@@ -31,20 +29,29 @@ def sentences(facts: Facts) -> Iterator[str]:
 
 def without_receivers(text: str) -> str:
     """Return an overview as it was drafted before the number of receivers was known."""
-    return re.sub(r"\n(?:メールを受信した|受け取った)方は、[\d,]+名です。", "", text)
+    return re.sub(r"\n受け取った方は、[\d,]+名です。", "", text)
 
 
 def days_sentence(incident: Incident) -> str:
     """Say when it happened and when it was found."""
-    if incident.occurred_on.precision == Precision.DAY and incident.occurred_words == incident.first_known_on.told():
+    if incident.occurred_on.precision == Precision.DAY and incident.occurred_words == incident.noticed_on.told():
         return f"{incident.occurred_words}に発生し、同日に判明しました。"
     if occurrence.is_unknown(incident.occurred_on):
         occurred = "発生した時期は不明"
     else:
         occurred = f"発生したのは{incident.occurred_words}"
-    if incident.first_known_on:
-        return f"{occurred}で、{incident.first_known_on.told()}に判明しました。"
-    return f"{occurred}です。"
+    if incident.noticed_on:
+        return f"{occurred}で、{incident.noticed_on.told()}に判明しました。"
+    return "で、".join([occurred, *known_days(incident, joint="は")]) + "です。"
+
+
+def known_days(incident: Incident, joint: str = "：") -> list[str]:
+    """Return the days of knowing other than the 発覚日, each under its own label."""
+    names = ["department_knew_on"]
+    if not incident.noticed_on and incident.first_known_on != incident.department_knew_on:
+        names.insert(0, "office_knew_on")
+    days = {Incident._meta.get_field(name).verbose_name: getattr(incident, name).told() for name in names}
+    return [f"{label}{joint}{day}" for label, day in days.items() if day not in ("", incident.noticed_on.told())]
 
 
 def harm_predicate(incident: Incident) -> str:
@@ -84,8 +91,3 @@ def may_have_leaked(incident: Incident) -> bool:
 def warns_of_fraud(incident: Incident) -> bool:
     """Return the office's choice. Where nobody was asked, as by a program, a possible leak has the warning."""
     return may_have_leaked(incident) if incident.warns_of_fraud is None else incident.warns_of_fraud
-
-
-def for_commission(incident: Incident) -> Iterator[str]:
-    if incident.recipient and incident.recipient != Recipient.NOBODY:
-        yield f"漏えい先：{incident.get_recipient_display()}"

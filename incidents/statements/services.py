@@ -39,7 +39,6 @@ from incidents.models.statements import WORDING_EDITION
 from incidents.publication.postings import PAPER_CORRECTED
 from incidents.publication.services.postings import take_down_outdated
 from incidents.publication.services.publishing import require_not_held
-from incidents.publication.wording import FOR_OUTSIDE
 from incidents.statements import form_items
 from incidents.statements.changes import DATE_SECTION, changes_of, facts_day, head_facts
 from incidents.statements.checks import (
@@ -51,6 +50,7 @@ from incidents.statements.checks import (
     drafted_now,
     has_letterhead,
     known_day,
+    later_sections,
     require_fit,
     require_joinable,
     require_known,
@@ -67,6 +67,7 @@ from incidents.statements.coverage import addressed_by
 from incidents.statements.facts import facts_of
 from incidents.statements.files import NOTICE, STATEMENT
 from incidents.statements.joint_releases import incidents_of
+from incidents.statements.joint_sections import layout_key
 from incidents.statements.merging import refreshed
 from incidents.statements.notice_keys import give_key
 from incidents.statements.sheets import code_of
@@ -263,11 +264,12 @@ def take_facts(statement: Statement, actor: Actor) -> None:
             setattr(row, fact.name, fact.value + stored.removeprefix(typed.value))
     row.check_lock(row.lock)  # whoever has the sheet open sees that it changed
     row.store_as(actor, action="redraft_section")
-    _take_sections(row, actor, "redraft_section")
+    take_sections(row, actor, "redraft_section")
 
 
-def _take_sections(row: Statement, actor: Actor, action: str, only: str = "") -> None:
-    for section in (one for one in behind_the_facts(row) if only in ("", one.key)):
+def take_sections(row: Statement, actor: Actor, action: str, only: str = "") -> None:
+    """Merge the present facts into the sections of a locked draft, or `only` into those of one key."""
+    for section in (part for part in behind_the_facts(row) if only in ("", layout_key(part.key))):
         now = vars(section)["now"]
         section.text, section.drafted = refreshed(section, now), now
         _check_section(section)
@@ -337,8 +339,8 @@ def issue_statement(
         if posts:  # its sending then puts it on the public page
             dispatch.options["posts"] = True
         if row.paper_day != drafted_day:
-            _take_sections(row, actor, "issue_statement", only=DATE_SECTION)
-        for section in (one for one in row.sections.all() if one.is_empty_advice and not one.is_removed):
+            take_sections(row, actor, "issue_statement", only=DATE_SECTION)
+        for section in (part for part in row.sections.all() if part.is_left_out and not part.is_removed):
             section.store_as(actor, action="issue_statement", is_removed=True)
         issued_on = dispatch.issued_on or issued_on
         row.status, row.issued_on = StatementStatus.ISSUED, issued_on
@@ -428,8 +430,7 @@ def draft_correction(old: Statement, sentence: str, on: date, actor: Actor) -> S
         JointIncident(statement=row, incident=other).save_as(actor, action="draft_statement")
     opening = [StatementSection(key="replaces", text=sentence)]
     changed = sequels.sequel_text(row, incidents_of(old), is_correction=True)
-    if changed or row.kind in FOR_OUTSIDE:  # an empty one is where the drafter says what was wrong
-        opening.append(StatementSection(key=sequels.SECTION, text=changed, drafted=changed))
+    opening += [section_of(row, section) for section in later_sections(row, changed)]
     copied = old.sections.filter(is_removed=False).exclude(key__in=[section.key for section in opening])
     for place, section in enumerate([*opening, *copied]):
         words = {name: getattr(section, name) for name in _COPIED}

@@ -14,8 +14,8 @@ from django.db.models import QuerySet
 
 from common.wareki import format_date
 from files import issued
-from incidents.audiences import sequels
 from incidents.models import LEAK_REPORTS, Statement, StatementKind, StatementSection, StatementStatus, Style
+from incidents.models.statements import CHANGES, OWN_WORDS
 from incidents.statements.joint_sections import CASE, layout_key
 from incidents.timeline import printed_rows
 from printing.letterhead import NO_SEAL, Letterhead
@@ -45,7 +45,7 @@ def values(statement: Statement, sections: Iterable[StatementSection] | None = N
         "sections": [
             {"key": row.key, "heading": row.heading, "style": row.style, "text": row.printed_text}
             for row in (statement.sections.all() if sections is None else sections)
-            if not row.is_removed and (statement.status != StatementStatus.DRAFT or not row.is_empty_advice)
+            if not row.is_removed and (statement.status != StatementStatus.DRAFT or not row.is_left_out)
         ],
     }
 
@@ -111,7 +111,7 @@ def _flush(piece: Piece) -> Piece:
 def _sections(given: Iterable[Mapping[str, str]], wording: Mapping[str, Any]) -> list[dict[str, Any]]:
     """Heading with its number, and the text as rows or as paragraphs."""
     numbers, found, count = NUMBERS.get(wording["numbering"], ""), [], 0
-    unnumbered = {spec["key"] for spec in wording["sections"] if not spec.get("number", True)} | {sequels.SECTION}
+    unnumbered = {spec["key"] for spec in wording["sections"] if not spec.get("number", True)} | {CHANGES, OWN_WORDS}
     for one in given:
         heading = one["heading"]
         if heading and layout_key(one["key"]) != CASE:

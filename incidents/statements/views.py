@@ -190,7 +190,7 @@ def copy_statement(request: HttpRequest, pk: int, number: int) -> HttpResponse:
     is_draft = statement.status == StatementStatus.DRAFT
     standing = Standing.of(STATEMENTS, statement)
     changes = standing.changes if is_draft else STATEMENTS.changes_since_issue(statement)
-    items = [row for row in statement.sections.all() if row.heading and not row.is_removed]
+    items = [row for row in statement.sections.all() if row.heading and not (row.is_removed or row.is_left_out)]
     context = {
         "incident": statement.incident,
         "statement": statement,

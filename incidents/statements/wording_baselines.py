@@ -4,7 +4,9 @@ from datetime import datetime
 
 from django.db import transaction
 
+from dispatches import kinds
 from dispatches.models import Dispatch
+from dispatches.services.rows import of_draft
 from history.errors import DomainError
 from history.writing import SYSTEM
 from incidents.audiences.conversion import REASON, facts_at
@@ -17,23 +19,37 @@ from incidents.models import (
     Telling,
     TimelineEvent,
 )
-from incidents.models.statements import WORDING_EDITION
+from incidents.models.statements import UNKNOWN_YET, WORDING_EDITION
+from incidents.statements.changes import has_left, is_fixed
 from incidents.statements.checks import behind_the_facts
 from incidents.statements.joint_releases import incidents_of
+from incidents.statements.merging import CONFLICT, merged
 
 
 @transaction.atomic
 def adopt_wording() -> None:
-    """Make today's draft the baseline of each section whose facts have not changed. Its text and approval stay."""
+    """Make today's draft the baseline of each section whose facts have not changed.
+
+    A draft that somebody may have approved or sent keeps its text. Any other takes today's wording.
+    """
     drafts = Statement.objects.filter(status=StatementStatus.DRAFT, wording_edition__lt=WORDING_EDITION)
     for draft in drafts.filter(key__erased_at=None):
         try:
             sections = behind_the_facts(draft) if _has_same_facts(draft) else []
         except DomainError:  # it has no layout, which its own page says
             sections = []
+        dispatch = of_draft(kinds.get(Statement.PAPER_KIND), draft)
+        keeps_text = is_fixed(dispatch) or has_left(draft, dispatch)
         for section in sections:
-            section.drafted = vars(section)["now"]
+            now = vars(section)["now"]
+            text = merged(section.drafted, section.text, now)
+            if section.text and not keeps_text and CONFLICT not in text:
+                section.text = text
+            section.drafted = now
             section.save_as(SYSTEM, action="redraft_section", reason=REASON)
+        for section in draft.sections.filter(is_removed=False).exclude(follow_up_on=None):
+            if not section.text:  # what an earlier release printed there
+                section.store_as(SYSTEM, action="redraft_section", reason=REASON, text=UNKNOWN_YET)
         draft.wording_edition = WORDING_EDITION
         draft.save_as(SYSTEM, action="redraft_section", reason=REASON)
 
@@ -47,6 +63,8 @@ def _has_same_facts(draft: Statement) -> bool:
     measures = Measure.history.filter(**since).exclude(action="report_measure")
     if draft.kind == StatementKind.NOTICE:  # a letter stays true beside a further measure, and prints no timeline
         written = [measures.exclude(history_type="+")]
+    elif draft.kind == StatementKind.PRESS_RELEASE and draft.incident.has_private_note:
+        written = [measures, TimelineEvent.history.filter(**since).exclude(history_type="+", public_text="")]
     else:
         written = [measures, TimelineEvent.history.filter(**since)]
     if draft.law:

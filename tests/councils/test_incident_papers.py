@@ -41,9 +41,6 @@ def test_the_office_owes_the_report_until_it_is_issued_and_then_it_is_the_paper(
     report = draft_statement(
         incident, kind=StatementKind.COUNCIL_REPORT, law="", paper_day=today, token=uuid4(), actor=SYSTEM
     )
-    texts = dict(report.sections.values_list("key", "text"))
-    assert texts["overview"].endswith("原因は、調査中です。")
-    assert texts["after"] == "再発防止策は、検討中です。"
     for section in report.sections.all():
         section.store_as(SYSTEM, action="edit_statement", text=section.text.replace(TO_FILL, "見本"))
     report = issue_statement(report, issued_on=today, lock=report.lock, on=today, actor=SYSTEM)

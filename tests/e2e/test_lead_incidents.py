@@ -107,4 +107,4 @@ def test_a_leak_is_told_once_and_closed_in_42_screens(ward):
         assert "滞納" not in texts[kind]
         assert all(fold(words) in texts[kind] for words in (CAUSE, TELEPHONE, "一覧表を、誤って別の事業者に"))
         assert EVENT not in texts[kind]
-    assert all(fold(words) in texts["leak-report-final"] for words in (CAUSE, EVENT, MEASURE, "本人（150名）に通知"))
+    assert all(fold(words) in texts["leak-report-final"] for words in (CAUSE, EVENT, MEASURE, "通知済み150名"))

@@ -114,26 +114,12 @@ def test_items_that_the_department_finds_later_are_judged_and_told_to_everybody_
     for paper in (letter, release, final):
         printed = office.get(page("view_statement", paper)).context["fragment"]
         assert "続報" in printed
-        assert texts(paper)["changes"].count("氏名、住所") == 2
-        assert "氏名、住所、所得、口座番号" in texts(paper)["changes"]
-    assert "続報を通知" in texts(final)["person_response"]
-    assert "続報を" in texts(release)["response"]
+    assert "・個人情報の項目：氏名、住所、所得、口座番号" in texts(final)["changes"]
+    assert texts(final)["person_response"].endswith("通知済み140名")
     assert "その他参考となる事項" not in office.get(page("view_statement", letter)).context["fragment"]
-    assert "原因" not in texts(letter)["changes"]
     assert letter.title.endswith("（続報）")
     assert owed() == []
     assert "本人への再通知" not in listed(office, incident)
-
-
-def test_the_letter_to_persons_who_are_found_later_is_reported_as_their_first(people):
-    incident = leak("140名分", recovery="none", **FACTS)
-    incident.store_as(SYSTEM, action="publish_incident", publication="at_once", published_on=str(TODAY))
-    sent(incident, StatementKind.PROMPT, TODAY, "act")
-    sent(incident, LETTER, TODAY)
-    incident = change(incident, "142名分", recovery="all")
-    send_next(people[0], incident, "通知文を作成")
-    assert "本人（2名）に通知" in texts(drafted(incident, FINAL, law="act", day=TODAY))["person_response"]
-    assert "対象の方（2名）に電子メールで" in texts(drafted(incident, RELEASE, day=TODAY))["response"]
 
 
 def test_i1_a_visit_and_then_the_cause_leave_nothing_owed(people):
@@ -154,9 +140,6 @@ def test_a_call_that_is_the_required_notice_is_owed_again_only_by_law(people):
     stolen = change(incident, "20名分", cause="盗難", is_wrongful=True)
     assert owed() == []
     assert not duties_of(stolen, TODAY).notice.is_open
-    letter = drafted(stolen, LETTER, day=TODAY)
-    assert texts(letter)["changes"].endswith("不正の目的のおそれがあることが分かりました。")
-    assert "対外的な概要は前回のまま" in people[0].get(page("view_statement", letter)).text
     assert duties_of(change(incident, "20名分", data_items="氏名、病名"), TODAY).notice.groups.owed == 20
 
 
@@ -288,11 +271,11 @@ def test_a_joint_release_tells_of_each_of_its_incidents(people):
     assert owed() == ["press"]
 
 
-def test_a_correction_says_what_has_changed_and_ends_the_task(people):
+def test_a_correction_has_the_new_facts_and_ends_the_task(people):
     release = issued(complete(drafted(leak(**FACTS), RELEASE, day=TODAY)), TODAY)
     change(release.incident)
     correction = issued(correct_dispatch(dispatch_of(release), on=TODAY, actor=SYSTEM), TODAY, facts_checked=True)
-    assert "「150名分」から「140名分」に改めました。" in texts(correction)["changes"]
+    assert texts(correction)["persons"] == "140名分"
     assert owed() == []
 
 
@@ -314,15 +297,15 @@ def test_a_telephone_number_that_a_correction_changes_is_the_cases_from_then_on(
     correction = correct_dispatch(dispatch_of(release), on=TODAY, actor=SYSTEM)
     url = page("edit_statement", correction)
     assert people[0].post(url, boxes(people[0], url) | {"text_contact": "電話　5678"}).status_code == 303
-    assert "問合せ先の記載を改めました。" in texts(issued(correction, TODAY))["changes"]
+    issued(correction, TODAY)
     assert texts(drafted(Incident.objects.get(), LETTER, day=TODAY))["contact"] == "電話　5678"
     assert owed() == []
 
 
-def test_a_sequel_names_the_progress_of_the_recovery_although_none_was_owed(people):
+def test_a_sequel_is_offered_the_progress_of_the_recovery_although_none_was_owed(people):
     incident = leak(**FACTS | {"recovery_note": "20通を回収しました。"})
     issued(complete(drafted(incident, RELEASE, day=TODAY)), TODAY)
     Incident.objects.get().store_as(SYSTEM, action="edit_incident", recovery_note="95通を回収しました。")
     assert owed() == []
     sequel = drafted(Incident.objects.get(), RELEASE, day=TODAY)
-    assert "回収・削除の経過の記載を改めました。" in texts(sequel)["changes"]
+    assert "回収・削除の経過：95通を回収しました。" in people[0].get(page("complete_statement", sequel)).text

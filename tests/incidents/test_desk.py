@@ -101,7 +101,7 @@ def test_each_fact_is_typed_once_and_the_note_reaches_nobody_outside(people, cli
     press(office, incident, "「直ちに公表」に決定")
     release = send_off(people, incident, text_after=measure, measures_due_on=str(TODAY + timedelta(days=30)))
     asked = opened(office, incident).xpath("//main//*[starts-with(@name, 'text_') or starts-with(@name, 'blank_')]")
-    assert all(one.value.strip() for one in asked)
+    assert [one.name for one in asked if not one.value.strip()] == ["text_own_words"]
     final = texts(send_off(people, incident))
     assert (event in final["events"], final["other"], final["measures"]) == (True, deleted, f"（１）{measure}")
     assert all(one in "".join(texts(release).values()) for one in (event, deleted, KNOWN["text_cause"], "03-0000-1234"))

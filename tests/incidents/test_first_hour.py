@@ -78,7 +78,7 @@ def test_an_unknown_is_a_tick_with_a_day_whatever_its_words(people, route, text)
         assert set(office.post(url, typed | {"follow_up_on": day}).context["form"].errors) == {"follow_up_on"}
     assert office.post(url, typed | {"follow_up_on": str(LATER)}).status_code == 303
     (cause,) = [one["text"] for one in values(issued(final, TODAY))["sections"] if one["key"] == "cause"]
-    assert cause == f"{text or '調査中'}\n（{format_date(LATER)}までに追完する予定です。）"
+    assert cause == f"{text or '未判明'}\n（{format_date(LATER)}までに追完する予定です。）"
     assert [(one.detail, one.day) for one in tasks(officer, "open_reports")] == [("原因", LATER)]
     assert Incident.objects.get().cause == ""
 

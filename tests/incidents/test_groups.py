@@ -69,7 +69,7 @@ def test_d1_a_second_notice_to_the_same_persons_adds_nobody(office):
     assert "通知済み60人、未通知60人。個人情報の保護" in listed(office, incident)["本人への通知"].note
     with refused(StillOpen, match="残りの60名分"):
         close_incident(incident, on=TODAY, actor=SYSTEM)
-    assert "通知済みの本人（60名）に通知" in texts(drafted(incident, FINAL, "act", TODAY))["person_response"]
+    assert texts(drafted(incident, FINAL, "act", TODAY))["person_response"].endswith("通知済み60名")
     # A paper's own line corrects what was said at its issue.
     line = reverse("edit_telling", args=[incident.pk, incident.tellings.last().pk])
     assert post(office, line, reach="undelivered").status_code == 422
@@ -108,7 +108,7 @@ def test_d4_an_exemption_covers_its_number(office):
     assert (numbers(incident), duties(incident).open_points) == ((105, 0, 15, 0), [])
     incident.refresh_from_db()
     said = texts(drafted(incident, FINAL, "act", TODAY))["person_response"]
-    assert ("本人（5名）への通知が不達" in said, "15名：本人への通知が困難" in said) == (True, True)
+    assert ("人数：5名、本人通知：不達" in said, "15名：本人への通知が困難" in said) == (True, True)
 
 
 def test_neither_an_edited_nor_an_earlier_telling_names_more_persons_than_are_left(office):

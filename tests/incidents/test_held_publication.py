@@ -77,7 +77,7 @@ def test_during_a_hold_no_release_goes_out_and_the_commission_reads_that_it_is_h
     desk.click("保留の期間を変更").click("決定", held_until=str(TODAY + timedelta(days=9)))
     incident.refresh_from_db()
     assert (incident.held_until, incident.hold_reason) == (TODAY + timedelta(days=9), REASON)
-    assert texts(drafted(incident, StatementKind.FINAL, "act", TODAY))["publication"] == "未公表（公表を保留中）"
+    assert texts(drafted(incident, StatementKind.FINAL, "act", TODAY))["publication"] == "公表を保留"
     with pytest.raises(DomainError, match="保留しています"):
         issued(complete(drafted(incident, StatementKind.PRESS_RELEASE, day=TODAY)), TODAY)
 

@@ -61,8 +61,8 @@ def test_a_new_fact_is_read_and_judged_before_any_further_paper(officer):
     assert incident.risks_property
     assert duties_of(incident, TODAY).contradictions == []
     assert texts(drafted(incident, FINAL, "act", TODAY))["changes"].splitlines()[:2] == [
-        "・該当する事態：規則第43条第2号、規則第43条第4号（前回の時点：規則第43条第4号）",
-        f"・個人情報の項目：{ITEMS}（前回の時点：氏名、住所）",
+        "・該当する事態：規則第43条第2号、規則第43条第4号（前回：規則第43条第4号）",
+        f"・個人情報の項目：{ITEMS}（前回：氏名、住所）",
     ]
 
 
@@ -87,14 +87,15 @@ def test_a_second_notice_voids_no_approved_release_and_each_has_its_day(officer)
     incident = leak(**FACTS)
 
     def tell(day, **values):
-        Telling(incident=incident, told_on=str(day), means="letter", **values).store_as(SYSTEM, action="load_demo")
+        row = Telling(incident=incident, told_on=str(day), means="letter", **values)
+        row.store_as(SYSTEM, action="load_demo")
 
-    tell(EARLIER, audience="police")
-    tell(EARLIER, audience="persons", persons=150)
+    tell(EARLIER, audience="police", public_text="警察に届出")
+    tell(EARLIER, audience="persons", persons=150, public_text="おわびの文書を送付")
     release = complete(drafted(incident, RELEASE, day=TODAY))
-    assert f"{EARLIER.month}月{EARLIER.day}日　対象の方（150名）に文書で通知しました。" in texts(release)["response"]
+    assert f"{EARLIER.month}月{EARLIER.day}日　おわびの文書を送付" in texts(release)["response"]
     approval.approved(release, approval.office())
-    tell(TODAY, audience="persons", persons=150)
+    tell(TODAY, audience="persons", persons=150, public_text="続報を送付")
     assert not is_void(release)
     incident.tellings.filter(persons=150).earliest("pk").store_as(SYSTEM, action="load_demo", is_removed=True)
     assert is_void(release)

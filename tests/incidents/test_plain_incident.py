@@ -67,7 +67,7 @@ def test_one_press_accepts_judges_and_closes_with_the_words_that_were_shown():
     incident = Incident.objects.get()
     assert (incident.status, incident.publication, incident.public_summary) == ("closed", "batch", SENTENCE)
     assert incident.receipt_number
-    assert incident.cause == "封入時の確認不足によるものです。"
+    assert incident.cause == "封入時の確認不足"
     assert duties_of(incident, TODAY).is_free
     assert [words for words in present_facts(incident).values() if words not in shown] == ["区直営"]
 

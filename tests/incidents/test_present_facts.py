@@ -209,17 +209,13 @@ def test_a_report_tells_the_day_of_the_press_release_and_no_decision_as_a_fact()
     incident.publication = Publication.AT_ONCE
     sent(incident.save_as(SYSTEM, action="decide_publication"), StatementKind.PRESS_RELEASE, date(2024, 5, 14))
     before, after = (texts(drafted(incident, FINAL, "act", date(2024, 5, day)))["publication"] for day in (13, 14))
-    assert (before, after) == ("未公表（速やかに公表する予定）", "令和6年5月14日（火）プレスリリースにより公表")
+    assert (before, after) == ("公表する予定", "公表済み（令和6年5月14日　プレスリリース）")
 
 
 def test_a_press_release_has_the_count_items_cause_measures_apology_and_contact():
     told = texts(drafted(leak(cause=""), StatementKind.PRESS_RELEASE))
-    assert [told[key] for key in ("persons", "data_items", "cause")] == [
-        "300名分",
-        "氏名、住所",
-        "原因は、調査中です。",
-    ]
-    assert ("検討中" in told["after"], "お詫び" in told["apology"], "電話" in told["contact"]) == (True, True, True)
+    assert [told[key] for key in ("persons", "data_items", "cause", "after")] == ["300名分", "氏名、住所", "", ""]
+    assert ("お詫び" in told["apology"], "電話" in told["contact"]) == (True, True)
     assert checks.behind_the_facts(Statement.objects.get()) == []
 
 

@@ -179,7 +179,7 @@ def test_where_files_are_carried_out_no_page_or_report_says_published_before_the
         people[0].get(incident.get_absolute_url())  # after a write, the first page compares the whole site
         pages = [words(opened(people[0], incident, query)) for query in ("", "?tab=duties")]
         report = texts(drafted(incident, StatementKind.FINAL, "act", TODAY))["publication"]
-        return ["未更新" in page for page in pages], report.startswith("未公表")
+        return ["未更新" in page for page in pages], report == "公表する予定"
 
     assert said() == ([True, True], True)
     record_site_upload(listed_export(), actor=SYSTEM)

@@ -19,7 +19,6 @@ from tests.incidents.test_steps import CLEAR
 from tests.organization.factories import DepartmentFactory, person
 from tests.papers.markers import readable
 from tests.wards import shared
-from tests.writes import rolled_back
 
 pytestmark = pytest.mark.django_db
 
@@ -53,22 +52,7 @@ def test_a_form_that_went_missing_on_an_unknown_day_is_told_as_that(people):
     assert "発生した時期は不明で、" in release
     assert "漏えいしたおそれ" in release
     assert "長女" not in release + printed(office, StatementKind.COUNCIL_REPORT)
-    assert "本人の長女(1名)に通知(方法:訪問)" in printed(office, FINAL, "act")
-
-
-def test_the_letter_says_how_many_received_a_mail_and_asks_them_to_delete_it(people):
-    office = people[0]
-    incident = leak(channel="")
-    assert "事業者の数は、ここには入力せず" in office.get(reverse("word_incident", args=[incident.pk])).text
-    with rolled_back():
-        submit(office, "word_incident", incident, what="一覧", way="mail", whom="別の方", telephone="1", receivers=3)
-        letter = printed(office, LETTER)
-        assert "メールを受信した方は、3名です。" in letter
-        assert "削除してください" not in letter  # its readers do not have the mail
-    submit(office, "word_incident", incident, what="案内", way="mail_cc", whom="他の受信者", telephone="1")
-    letter = printed(office, LETTER)
-    assert "メールを受信した方は、150名です。" in letter
-    assert "削除してください" in letter
+    assert "相手:本人の長女、方法:訪問、人数:1名" in printed(office, FINAL, "act")
 
 
 def test_each_line_of_the_timeline_is_offered_and_none_is_printed_unconfirmed(people):
@@ -79,7 +63,7 @@ def test_each_line_of_the_timeline_is_offered_and_none_is_printed_unconfirmed(pe
     assert boxes(office, reverse("word_incident", args=[incident.pk]))[f"line_{private.pk}"] == private.text
     submit(office, "word_incident", incident, telephone="1", **{f"adopt_line_{adopted.pk}": "on"})
     release = printed(office, RELEASE)
-    assert "名簿を送信しました。" in release
+    assert "名簿を送信" in release
     assert [words for words in ("長女", "事故が発生しました", "事故が判明しました") if words in release] == []
 
 

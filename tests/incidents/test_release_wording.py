@@ -1,7 +1,7 @@
 """A release and a letter read like a municipality's own, and print only what the fields say."""
 
 import uuid
-from datetime import date
+from datetime import date, timedelta
 
 import pytest
 from django.urls import reverse
@@ -10,7 +10,6 @@ from common import fiscal_year
 from history.writing import SYSTEM
 from incidents.cases.services.measures import edit_measures
 from incidents.models import Incident, Statement, StatementKind, StatementSection, Telling
-from incidents.models.quantities import total_persons
 from incidents.publication.services.yearly_tables import obstacles
 from incidents.statements.checks import drafted_now
 from incidents.statements.services import draft_statement
@@ -37,12 +36,8 @@ def printed(incident, kind=RELEASE):
     return {section.key: section.text for section in drafted_now(paper) if section.text}
 
 
-def lines_of(text):
-    return [line.rpartition("　")[2] for line in text.splitlines()]
-
-
 def test_it_opens_with_what_happened_and_the_apology(people):
-    incident = leak(leakage="feared", recovery="all", **WORDED)
+    incident = leak(leakage="feared", recovery="all", noticed_on=str(TODAY - timedelta(days=4)), **WORDED)
     release = printed(incident)
     assert list(release)[:4] == ["when", "where", "overview", "apology"]
     summary, days = release["overview"].splitlines()
@@ -63,57 +58,21 @@ def test_a_letter_claims_no_leak_of_its_reader_while_the_count_is_an_upper_bound
     assert "皆様の個人情報が事故の対象に含まれているおそれがあります。" in letter["lead"]
 
 
-def test_a_telling_has_no_internal_word_and_no_act_that_nobody_entered(people):
-    incident = leak(**WORDED)
-    told(incident, means="visit", persons=1)
-    told(incident, means="letter", persons=5, reach="told", name="通知済みの本人")
-    told(incident, "state", is_commission=True, report_kind="prompt", means="form", note="確報は後日")
-    police = told(incident, "police", name="見本警察署", note="遺失届を提出")
-    assert lines_of(printed(incident)["response"]) == [
-        "対象の方（1名）を訪問して説明しました。",
-        "対象の方（5名）に改めて文書で通知しました。",
-        "個人情報保護委員会に速報を提出しました。",
-        "警察に連絡しました。",
-    ]
-    url = reverse("word_incident", args=[incident.pk])
-    typed = boxes(people[0], url) | {f"telling_{police.pk}": "警察に遺失届を提出"}
-    assert people[0].post(url, typed).status_code == 303
-    assert lines_of(printed(incident)["response"])[-1] == "警察に遺失届を提出しました。"
-
-
 def test_a_deletion_is_not_called_a_recovery(people):
     state = printed(leak(recovery="deleted", **WORDED))["state"]
     assert "全て削除されたことを確認しています。" in state
     assert "回収" not in state
 
 
-def test_a_notice_to_more_persons_than_the_present_count_says_why(people):
-    incident = leak(**WORDED)
-    count = total_persons(incident.quantities.all()).value
-    told(incident, means="letter", persons=count + 14)
-    told(incident, means="phone", persons=count)
-    letters, calls = lines_of(printed(incident)["response"])
-    assert letters.endswith("（人数は、その時点で把握していた数）")
-    assert "その時点" not in calls
-
-
-def test_a_telling_is_printed_whatever_the_timeline_says_on_its_day(people):
-    """Row I22."""
-    incident = leak(**WORDED)
-    event(incident, str(TODAY), "職員2名に聞き取り")
-    event(incident, str(TODAY), "本人から電話")
-    told(incident, means="phone", persons=36)
-    assert "本人（36名）に通知" in printed(incident, StatementKind.COUNCIL_REPORT)["response"]
-
-
 @pytest.mark.parametrize("note", ["委託先から区に連絡", "電車内にかばんを置き忘れる"])
 def test_a_list_is_in_one_style_throughout(people, note):
     incident = leak(**WORDED)
-    told(incident, means="phone", persons=36)
-    event(incident, str(TODAY), "内部", public_text="書類を回収", is_worded=True)
+    told(incident, means="phone", persons=36, public_text="36名に電話した")
+    event(incident, str(TODAY), "内部", public_text="書類を回収した", is_worded=True)
     edit_measures(incident, values={"text": "研修を行う"}, on=TODAY, actor=SYSTEM)
     release = printed(incident)
     assert release["course"].endswith("書類を回収しました。")
+    assert release["response"].endswith("36名に電話しました。")
     assert release["after"] == "研修を行います。"
     event(incident, str(TODAY), "内部", public_text=note, is_worded=True)
     edit_measures(incident, values={"text": "2人体制"}, on=TODAY, actor=SYSTEM)
@@ -169,8 +128,8 @@ def joint_release():
 
 def test_two_incidents_stand_one_after_the_other(people):
     whole = "\n".join(f"{section.heading}\n{section.text}" for section in joint_release().sections.all())
-    order = ["「通知の誤送付」、「名簿の盗難」の2件", "お詫び", "事案１", "郵送しました", "確認不足", "検討中"]
-    order += ["事案２", "盗まれました", "盗難によるものです", "収納課"]
+    order = ["「通知の誤送付」、「名簿の盗難」の2件", "お詫び", "事案１", "郵送しました", "確認不足"]
+    order += ["事案２", "盗まれました", "原因\n盗難", "収納課"]
     places = [whole.index(words) for words in order]
     assert places == sorted(places)
     assert whole.count("お詫び") == whole.count("収納課") == 1

@@ -72,7 +72,7 @@ def test_only_the_public_page_is_owed_the_recovery_and_the_sequel_goes_on_it(off
 def test_a_correction_of_the_page_keeps_the_first_release_under_its_posted_sequel_or_warns(officer, posts, stay):
     change(Incident.objects.get(), "20名分")
     sequel, _ = issue_sequel(officer, {"posts": posts})
-    assert "対象の個人情報を、全て回収しました。" in texts(sequel)["changes"]
+    assert "全て回収済み" in texts(sequel)["state"]
     client = DeskUser(officer).client
     url = reverse("decide_publication", args=[sequel.incident_id])
     assert ("先に続報を掲載" in client.get(url).text) == (stay == 0)

@@ -82,7 +82,7 @@ def test_the_day_on_the_paper_chooses_the_layout():
 @pytest.mark.parametrize(
     ("name", "keys"),
     [
-        ("statement-report-2022", ["course"]),
+        ("statement-report-2022", ["course", "response"]),
         ("statement-report-2013-nursery", ["course", "usage", "measures"]),
         ("statement-report-2013-map", ["course", "measures"]),
         ("statement-press-release", ["when", "where"]),
@@ -94,24 +94,11 @@ def test_the_facts_of_a_case_draft_the_sections_that_its_paper_had(name, keys):
     assert {key: drafted[key] for key in keys} == {key: paper.sections.get(key=key).text for key in keys}
 
 
-def test_the_response_has_the_lines_of_its_paper_once_and_each_telling_beside_them():
-    paper = statement("statement-report-2022")
-    (drafted,) = [section.text for section in drafted_now(paper) if section.key == "response"]
-    lines = [line.partition("｜")[2] for line in drafted.splitlines()]
-    had = [line.partition("｜")[2] for line in paper.sections.get(key="response").text.splitlines()]
-    assert [line for line in lines if line in had] == had
-    assert [line for line in lines if line not in had] == [
-        "各家庭に通知",
-        "臨時校長会で当該事案を報告",
-        "36家庭（36名）に通知",
-    ]
-
-
 def test_a_paper_is_drafted_from_what_had_happened_by_its_day():
     """The press release of December 3 knows nothing of December 9."""
     drafted = {one.key: one.text for one in drafted_now(statement("statement-press-release"))}
     assert drafted["course"].endswith("12月3日｜各家庭にあてて謝罪文を送付。")
-    assert drafted["response"].splitlines()[-1] == "・12月3日　各家庭に文書で通知"
+    assert "12月6日" not in drafted["response"]
 
 
 def test_handled_and_affected_are_two_figures():

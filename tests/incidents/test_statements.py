@@ -163,7 +163,7 @@ def test_a_second_click_makes_no_second_draft(incident):
 
 
 @pytest.mark.both_engines
-def test_the_prompt_report_has_the_nine_items_in_their_order_and_says_what_is_being_looked_into(incident):
+def test_the_prompt_report_has_the_nine_items_in_their_order(incident):
     statement = drafted(incident, kind=StatementKind.PROMPT, law="act")
     items = [row for row in statement.sections.all() if row.key in LEAK_ITEMS]
     assert [row.heading for row in items] == [
@@ -178,11 +178,15 @@ def test_the_prompt_report_has_the_nine_items_in_their_order_and_says_what_is_be
         "その他参考となる事項",
     ]
     told = texts(statement)
-    assert (told["persons"], told["cause"], told["publication"]) == ("101名分", "確認不足", "調査中")
+    assert (told["persons"], told["cause"], told["publication"]) == ("101名分", "確認不足", "")
     assert told["heads"] == "個人情報の保護に関する法律施行規則第43条第4号（本人の数が100人を超える）"
     printed = fold(text_of(content_of(issued(edited(statement, reporter="区長", contact="情報公開課")).file)))
     assert "個人情報保護委員会御中" in printed
-    assert printed.index("一概要") < printed.index("五二次被害") < printed.index("九その他参考となる事項調査中")
+    assert (
+        printed.index("一概要")
+        < printed.index("五二次被害")
+        < printed.index(fold("九その他参考となる事項（記載なし）"))
+    )
 
 
 def test_a_report_under_the_number_law_is_one_of_its_own(incident):
@@ -489,11 +493,9 @@ class TestAPromptReport:
         lambda: complete(drafted(Incident.objects.get(), StatementKind.PROMPT, "act")), scope="class"
     )
 
-    def test_a_prompt_report_says_at_least_that_it_is_being_looked_into(self, prompt):
+    def test_marks_without_a_word_are_printed_as_a_blank(self, prompt):
         for text in ("。", "\u200b", "―"):
-            with rolled_back(text), pytest.raises(checks.Incomplete, match="調査中"):
-                issued(with_cause(prompt, text))
-        assert issued(edited(prompt, cause="調査中")).status == StatementStatus.ISSUED
+            assert with_cause(prompt, text).sections.get(key="cause").printed_text == "（記載なし）"
 
     def test_a_report_whose_head_was_found_not_to_apply_meanwhile_stays_a_draft(self, prompt):
         answer = DutyAnswer.objects.get(incident=prompt.incident)

@@ -186,7 +186,7 @@ def test_a_report_asks_for_the_day_of_discovery_as_a_date_and_stores_it_with_the
     for wrong in ("テスト", "令和6年5月", "令和6年5月9日", "令和99年1月1日"):
         refused = office.post(url, given | {"text_discovered": wrong})
         assert list(refused.context["form"].errors) == ["text_discovered"], wrong
-    for unknown, said in (("", "調査中"), ("不明（理由：記録なし）", "不明（理由：記録なし）"), ("調査中", "調査中")):
+    for unknown, said in (("", ""), ("不明（理由：記録なし）", "不明（理由：記録なし）"), ("調査中", "調査中")):
         services.redraft_section(report, key="discovered", actor=SYSTEM)
         assert office.post(url, boxes(office, url) | {"text_discovered": unknown}).status_code == 303
         assert texts(report)["discovered"] == said

@@ -39,6 +39,7 @@ def build():
     exemption = {"notice_exemption": "difficult", "substitute_measure": "掲示", "exempt_persons": 4}
     incident.store_as(SYSTEM, action="load_demo", cause_certainty="presumed", **publication, **exemption)
     telling = Telling(incident=incident, audience="persons", told_on="R6.5.15", means="visit", persons=9)
+    telling.public_text = "訪問して謝罪"
     return {
         "incident": incident,
         "quantity": incident.quantities.get(),
@@ -102,7 +103,7 @@ BRIEF = "the list gives only what happened, when, to how many and why"
 FOR_COMMISSION = "only the Commission's form asks for it"
 OWN_WORDS = "the department's own words may name somebody"
 JUDGED = "the report states the heads that were judged from it"
-ADVICE = "telephone warns_of_fraud payment_means"
+ADVICE = "telephone warns_of_fraud payment_means asks_deletion"
 HARM = "leakage loss damage recovery recovery_note secondary_damage secondary_damage_note remarks receivers"
 
 IN_LIST = Fields(
@@ -124,11 +125,12 @@ IN_LIST = Fields(
         "it decides whether and in which state the incident is public": "status publication published_on "
         "corrected_on published_facts has_private_note held_until",
         "it ends a task; test_audiences.py shows that the page stays": "waived_updates",
+        "it counts only beside a blank; test_entered_statements.py shows that": "investigated",
     },
 )
 IN_RELEASE = IN_LIST.but(
     shown=f"{HARM} data_items occurred_on noticed_on public_title contact has_my_number is_encrypted {ADVICE}",
-    says={"channel": "メールを受信", "cause_certainty": "推定"},
+    says={"cause_certainty": "推定"},
     left_out={"the office's summary and contact say it": "kind actor actor_note department"},
     values={"warns_of_fraud": [False], "payment_means": ["account", "card", "both"]},
 )
@@ -159,13 +161,13 @@ EVENT = Fields(
 PUBLIC_EVENT = EVENT.but(shown="public_text", left_out={OWN_WORDS: "text"})
 NO_EVENT = EVENT.but(left_out={"it has no course of events": EVENT.shown})
 TELLING = Fields(
-    shown="name told_on means persons asked",
-    left_out={INTERNAL: "by_whom note letter"},
-    steers={"it selects the line and its verb": "audience reach is_commission report_kind public_text"},
+    shown="name told_on means persons asked by_whom made_by",
+    left_out={INTERNAL: "note letter is_worded", "it is for outsiders": "public_text"},
+    steers={"it selects the row and its last word": "audience reach is_commission report_kind"},
     values={"means": ["phone", "letter"]},
 )
-PUBLIC_TELLING = TELLING.but(left_out={OWN_WORDS: "name asked", FOR_COMMISSION: "means"})
 NO_TELLING = TELLING.but(left_out={"it does not say who else was told": TELLING.shown})
+PUBLIC_TELLING = NO_TELLING.but(shown="public_text told_on")
 MEASURE = Fields(
     shown="text",
     says={"done_on": "（実施済み）"},
@@ -192,9 +194,7 @@ FROM_FACTS = [
     LETTER,
     paper_variant(
         StatementKind.PRESS_RELEASE,
-        of_rows(
-            IN_RELEASE.but(shown="risks_property"), QUANTITY, PUBLIC_EVENT, PUBLIC_TELLING.but(shown="means"), MEASURE
-        ),
+        of_rows(IN_RELEASE.but(shown="risks_property"), QUANTITY, PUBLIC_EVENT, PUBLIC_TELLING, MEASURE),
     ),
     paper_variant(StatementKind.COUNCIL_REPORT, of_rows(FOR_COUNCIL, QUANTITY, EVENT, PUBLIC_TELLING, MEASURE)),
     Variant("public incident", "page:public_entry", public_entry, LISTED),
@@ -213,7 +213,10 @@ EDITED_PAPER = Variant(
         "paper": Fields(
             shown="paper_day title issuer number seal receipt_number",
             left_out={INTERNAL: "issued_on file drop_reason wording_edition"},
-            steers={"it decides what is drafted": "incident kind law is_voluntary has_particulars status coverage"},
+            steers={
+                "it decides what is drafted": "incident kind law is_voluntary has_particulars status coverage "
+                "change_rows"
+            },
         ),
         "section": Fields(
             shown="heading text follow_up_on",

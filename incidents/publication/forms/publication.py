@@ -15,23 +15,24 @@ from common.values.dates import Side
 from common.wareki import Precision, format_date
 from history.actions import typed_reason
 from incidents.duties.forms.tellings import MOST_PERSONS
-from incidents.models import Channel, Incident, Publication, Recipient, Statement, Strand, Telling, TimelineEvent
+from incidents.models import Channel, Incident, Publication, Recipient, Statement, Strand, TimelineEvent
 from incidents.models.choices import PaymentMeans
 from incidents.models.quantities import total_persons
 from incidents.publication import wording
 from incidents.publication.publishing import HELD, PUBLISHING, names_in, names_told, public_texts
 from incidents.publication.services.publishing import is_published
 from incidents.statements.checks import has_former_contact
-from incidents.statements.contacts import contact_on, contact_unit
+from incidents.statements.contacts import contact_on, contact_unit, last_telephone
 from incidents.statements.facts import facts_of, quantities_of
 from incidents.statements.form_items import other_organ
+from incidents.statements.offered_lines import OfferedLinesForm
 from incidents.statements.particulars import may_have_leaked, warns_of_fraud
-from incidents.statements.telling_lines import WORDED_BY_OFFICE
 from printing.prose.cleaning import clean
 from web.forms import CaseForm, LockedForm, day_box, text_box
 
 _WORDING_FACTS = ("receivers", "telephone", "payment_means", "recovery_note")
 _MAILS = (Channel.MAIL, *wording.OPEN_ADDRESSES)
+_ADVICE = ("warns_of_fraud", "asks_deletion")
 _WITHOUT_RECEIVERS = (Channel.MEDIUM, Channel.PAPER, Channel.INTRUSION, Channel.RANSOMWARE)
 
 
@@ -104,7 +105,7 @@ class SummaryForm(LockedForm):
         return {"names_checked": False} | given
 
 
-class WordingForm(SummaryForm):
+class WordingForm(SummaryForm, OfferedLinesForm):
     """対外的な件名と概要, and each line of the timeline that a press release prints."""
 
     opens_all = True
@@ -144,6 +145,11 @@ class WordingForm(SummaryForm):
         help_text="身に覚えのない取引がないかを確認するよう、お願いする文に記載します。",
     )
     warns_of_fraud = forms.BooleanField(label="職員を名乗る不審な電話などへの注意を記載する", required=False)
+    asks_deletion = forms.BooleanField(
+        label="対象の方に、受信したメールの削除をお願いする",
+        required=False,
+        help_text="対象の方自身が、他の方のアドレスが見えるメールを受信した場合に選択します。",
+    )
     reason = forms.CharField(widget=forms.HiddenInput, required=False, validators=[reason_text])  # a released POST's
 
     def __init__(self, *args: Any, incident: Incident, **kwargs: Any) -> None:
@@ -151,11 +157,14 @@ class WordingForm(SummaryForm):
         events = incident.events.in_use().exclude(strand=Strand.USAGE) if incident.has_private_note else ()
         self.lines = {f"line_{event.pk}": event for event in events}
         self.line_fields = [name for number, event in enumerate(events, 1) for name in self._offer_line(event, number)]
-        tellings = incident.tellings.in_use().filter(audience__in=WORDED_BY_OFFICE)
-        self.tellings = {f"telling_{telling.pk}": telling for telling in tellings}
-        for name, telling in self.tellings.items():
-            self._offer_telling(name, telling)
-        self.line_fields += self.tellings
+        # The paper's own form offers the contacts. A released POST sends their lines here.
+        self.tellings = {f"telling_{row.pk}": row for row in incident.tellings.in_use()} if self.is_bound else {}
+        for name in self.tellings.keys() & self.data.keys():
+            self.fields[name] = text_box(str(self.tellings[name]), 2, required=False)
+            self.line_fields.append(name)
+        if not (incident.telephone or incident.contact) and (telephone := last_telephone(incident)):
+            self.initial["telephone"] = telephone
+            self.fields["telephone"].help_text = "この課の前回の事故で入力した番号です。"
         self._ask_advice()
         self._ask_receivers()
         if not incident.recovery_note:
@@ -174,8 +183,6 @@ class WordingForm(SummaryForm):
     def _ask_receivers(self) -> None:
         incident = self.incident
         if incident.channel in _MAILS:
-            hint = "アドレスが見える状態で送信した場合は、空欄なら対象の人数を記載します。"
-            self.fields["receivers"].help_text += hint
             return
         total = total_persons(quantities_of(incident))
         is_countless = incident.recipient in (Recipient.NOBODY, Recipient.UNSPECIFIED)
@@ -184,43 +191,28 @@ class WordingForm(SummaryForm):
             del self.fields["receivers"]
 
     def _ask_advice(self) -> None:
-        ask(self.fields["warns_of_fraud"], required=False)
+        for name in _ADVICE:
+            ask(self.fields[name], required=False)
+        # The answer to 事故の起き方 can turn a plain mail into one with visible addresses.
+        may_be_open = self.incident.channel == Channel.MAIL and "way" in self.fields
+        if not (self.incident.channel in wording.OPEN_ADDRESSES or may_be_open or self.incident.asks_deletion):
+            del self.fields["asks_deletion"]
         if not (may_have_leaked(self.incident) or self.incident.warns_of_fraud):
             del self.fields["warns_of_fraud"]
         if not (may_have_leaked(self.incident) and self.incident.risks_property):
             del self.fields["payment_means"]
 
-    def _offer_telling(self, name: str, telling: Telling) -> None:
-        label = "　".join(filter(None, [str(telling), telling.note]))
-        hint = "行ったことを入力します。例：警察に遺失届を提出"
-        self.fields[name] = text_box(label, 2, required=False, initial=telling.public_text, help_text=hint)
-        self.optional_notes = self.optional_notes | {name: "空欄の場合は、連絡したことのみ記載"}
-
     def _offer_line(self, event: TimelineEvent, number: int) -> list[str]:
-        """Add the fields of one line, and return their names."""
-        label = "　".join(filter(None, [f"経緯{number}", event.day.told(), event.time, event.text]))
-        name = f"line_{event.pk}"
-        is_confirmed = event.is_worded and event.public_text
-        self.fields[name] = text_box(
-            label, 2, required=False, initial=event.public_text if is_confirmed else event.text
-        )
-        self.optional_notes = self.optional_notes | {name: "空欄の場合は記載しない" if is_confirmed else ""}
-        if is_confirmed:
-            return [name]
-        self.fields[f"adopt_{name}"] = forms.BooleanField(label=f"経緯{number}を記載する", required=False)
-        return [name, f"adopt_{name}"]
+        title = "　".join(filter(None, [f"経緯{number}", event.day.told(), event.time, event.text]))
+        return self.offer_line(f"line_{event.pk}", title, "", event.text, event.public_text if event.is_worded else "")
 
     def _confirmed_line(self, name: str) -> str:
-        """The department's line may name somebody, so it is printed only once it is ticked or rewritten."""
-        given = self.cleaned_data
-        is_untouched = given[name].split() == self.lines[name].text.split()
-        return "" if given["offers_lines"] and is_untouched and not given.get(f"adopt_{name}", True) else given[name]
+        return self.confirmed_line(name) if self.cleaned_data["offers_lines"] else self.cleaned_data[name]
 
     def _facts(self) -> dict[str, object]:
         sent = set(_WORDING_FACTS) & self.fields.keys() & self.data.keys()
         facts = {name: self.cleaned_data[name] for name in sent}
-        if "warns_of_fraud" in self.fields and was_asked(self, "warns_of_fraud"):
-            facts["warns_of_fraud"] = self.cleaned_data["warns_of_fraud"]
+        facts |= {name: self.cleaned_data[name] for name in _ADVICE if name in self.fields and was_asked(self, name)}
         way = self.cleaned_data.get("way")
         if way in (Channel.MAIL, Channel.MAIL_CC) and self.incident.channel in ("", Channel.MAIL):
             facts["channel"] = way
@@ -249,12 +241,13 @@ class WordingForm(SummaryForm):
             "telephone": incident.telephone,
             "payment_means": incident.payment_means,
             "warns_of_fraud": warns_of_fraud(incident) if wording.is_worded(incident) else incident.warns_of_fraud,
+            "asks_deletion": incident.asks_deletion,
             "lock": incident.lock,
         }
 
     def arguments(self) -> dict[str, Any]:
         """The service's arguments."""
-        apart = {*self.line_fields, *_WORDING_FACTS, "offers_lines", "warns_of_fraud"}
+        apart = {*self.line_fields, *_WORDING_FACTS, *_ADVICE, "offers_lines"}
         given = {name: value for name, value in super().arguments().items() if name not in apart}
         given["lines"] = {row.pk: self._confirmed_line(name) for name, row in self.lines.items() if name in self.data}
         given["facts"] = self._facts()

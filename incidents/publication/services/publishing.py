@@ -30,6 +30,7 @@ from incidents.publication.publishing import (
 )
 from incidents.publication.services.postings import take_down_outdated
 from incidents.publication.wording import is_bare
+from incidents.statements.choices import store_public_lines
 from incidents.statements.joint_releases import incidents_of, statements_about
 from incidents.statements.staff_names import require_no_staff_names
 from organization import rules
@@ -216,13 +217,7 @@ def word_incident(
     if not names_checked and (names := names_told(texts)):
         raise LooksLikeName(names)
     require_present_figures(incident, public_summary)
-    for event in incident.events.in_use():
-        if lines and event.pk in lines:
-            event.store_as(actor, action="word_incident", public_text=lines[event.pk], is_worded=True)
-    if tellings:
-        for telling in incident.tellings.in_use().filter(pk__in=tellings):
-            if tellings[telling.pk] != telling.public_text:
-                telling.store_as(actor, action="word_incident", public_text=tellings[telling.pk])
+    store_public_lines(incident, lines or {}, tellings or {}, actor)
     if contact != incident.contact and "telephone" not in (facts or {}):  # a program's contact has its number in it
         incident.telephone = ""
     before = present_facts(incident)

@@ -1,0 +1,265 @@
+"""A paper prints labels and entered values. What somebody did is ticked, chosen or typed by the office."""
+
+from datetime import timedelta
+
+import pytest
+from django.urls import reverse
+from lxml import html
+
+from common.wareki import format_date
+from history.writing import SYSTEM
+from incidents.duties.services.tellings import edit_tellings
+from incidents.models import Incident, Statement, StatementKind
+from incidents.statements.checks import finished_page
+from tests.incidents.factories import edited
+from tests.incidents.test_desk import TODAY, _people, leak, opened
+from tests.incidents.test_release_wording import WORDED, printed, told
+from tests.incidents.test_statements import complete, drafted, event, issued, page, texts
+from tests.wards import shared
+
+pytestmark = pytest.mark.django_db
+
+LETTER = StatementKind.NOTICE
+RELEASE = StatementKind.PRESS_RELEASE
+COUNCIL = StatementKind.COUNCIL_REPORT
+PROMPT = StatementKind.PROMPT
+FINAL = StatementKind.FINAL
+OFFICES_OWN = ("blank_contact", "blank_reporter")
+_rows, people = shared(_people)
+
+
+def draft(incident, kind):
+    law = "act" if kind in (PROMPT, FINAL) else ""
+    return drafted(Incident.objects.get(pk=incident.pk), kind, law, day=TODAY)
+
+
+def form_of(client, url):
+    return html.fromstring(client.get(url).text).get_element_by_id("page-form")
+
+
+def served(form):
+    values = {}
+    for name, value in form.form_values():
+        values.setdefault(name, []).append(value.strip())
+    return values
+
+
+def save(client, url, **typed):
+    """Post the form as it is served, with `typed`; None unticks."""
+    values = served(form_of(client, url)) | typed
+    response = client.post(url, {name: value for name, value in values.items() if value is not None})
+    assert response.status_code == 303, response.context["form"].errors
+
+
+def written(client, paper, **typed):
+    save(client, page("complete_statement", paper), **typed)
+    return texts(paper)
+
+
+def whole(paper):
+    return html.fromstring(finished_page(Statement.objects.get(pk=paper.pk))).text_content()
+
+
+def sent_off(paper):
+    return issued(complete(paper), TODAY, facts_checked=True, records_telling=True, means="letter")
+
+
+def called(incident, **values):
+    given = {"audience": "persons", "told_on": str(TODAY), "means": "visit"} | values
+    return edit_tellings(incident, values=given, on=TODAY, actor=SYSTEM)
+
+
+def test_a_report_gives_an_apology_as_a_contact_that_is_not_the_notice(people):
+    incident = leak("2名分", "rule43_1", has_special_care=True, actor="contractor", **WORDED)
+    called(incident, persons=2, reach="", made_by="contractor", by_whom="現場責任者")
+    row = "相手：本人、方法：訪問、人数：2名、実施者：委託事業者（現場責任者）、本人通知：非該当"
+    for kind in (PROMPT, FINAL):
+        lines = texts(draft(incident, kind))["person_response"].splitlines()
+        assert lines == [f"{format_date(TODAY)}　{row}", "本人通知の状況：通知済み0名"]
+    assert "訪問" not in whole(draft(incident, RELEASE))
+
+
+def test_a_report_counts_a_letter_with_or_without_its_line_and_not_after_a_new_item(people):
+    incident = leak("7名分", "rule43_1", has_special_care=True, **WORDED)
+    issued(complete(draft(incident, LETTER)), TODAY, means="letter", persons=7, reach="owed")
+    row, count = texts(draft(incident, PROMPT))["person_response"].splitlines()
+    assert row.endswith("相手：本人、方法：通知文（郵送）、人数：7名、本人通知：該当")
+    assert count == "本人通知の状況：通知済み7名"
+    edited(Incident.objects.get(), "9名分", data_items="氏名、住所、口座番号", item_change="added")
+    assert texts(draft(incident, PROMPT))["person_response"].endswith("現在の項目の通知済み0名")
+
+
+def test_a_release_claims_no_report_no_recovery_and_no_notice_that_nobody_ticked(people):
+    incident = leak("2名分", recovery_note="1月23日に訪問して回収", **WORDED)
+    told(incident, means="letter", persons=35)
+    told(incident, "state", is_commission=True, means="phone", note="対応を相談")
+    release = draft(incident, RELEASE)
+    written(people[0], release)
+    text = whole(release)
+    assert "2名分" in text
+    assert "回収・削除の経過：1月23日に訪問して回収" in text
+    assert [words for words in ("35", "個人情報保護委員会", "回収しました") if words in text] == []
+
+
+def test_a_contact_is_offered_without_the_words_of_the_department_and_printed_once_ticked(people):
+    office = people[0]
+    incident = leak(actor="contractor", **WORDED)
+    visit = told(incident, means="visit", persons=1, name="本人の長女", note="謝罪", made_by="contractor")
+    police = told(incident, "police", name="見本警察署", by_whom="係長")
+    told(incident, means="phone", persons=3)
+    release = draft(incident, RELEASE)
+    (form,) = opened(office, incident, f"?paper={release.pk}").xpath("//form[@id='page-form']")
+    line = "対象の方（1名）への連絡（方法：訪問、実施：委託事業者）"
+    assert form.inputs[f"telling_{visit.pk}"].value.strip() == line
+    assert not form.inputs[f"adopt_telling_{visit.pk}"].checked
+    assert "相手の名称：本人の長女／内容：謝罪" in form.text_content()
+    chosen = {f"adopt_telling_{visit.pk}": "on", f"telling_{police.pk}": "警察に遺失届を提出"}
+    lines = written(office, release, **chosen, more_responses=f"{TODAY} 全課に注意喚起")["response"].splitlines()
+    assert [row.rpartition("　")[2] for row in lines] == ["全課に注意喚起", line, "警察に遺失届を提出"]
+    assert not opened(office, incident, f"?paper={release.pk}").xpath("//*[starts-with(@name, 'telling_')]")
+
+
+def test_a_line_that_was_served_before_an_edit_does_not_count_as_rewritten(people):
+    incident = leak(**WORDED)
+    call = told(incident, means="phone", persons=3)
+    url = page("complete_statement", release := draft(incident, RELEASE))
+    form = form_of(people[0], url)
+    call.store_as(SYSTEM, action="edit_telling", persons=2)
+    assert people[0].post(url, served(form)).status_code == 303
+    assert texts(release)["response"] == ""
+
+
+def test_the_council_reads_only_the_ticked_lines_as_the_response(people):
+    incident = leak(**WORDED)
+    first = event(incident, str(TODAY), "全課に注意喚起", strand="response")
+    event(incident, str(TODAY), "担当者に聞き取り", strand="response")
+    told(incident, means="phone", persons=36)
+    paper = draft(incident, COUNCIL)
+    assert texts(paper)["response"] == ""
+    assert written(people[0], paper, **{f"adopt_line_{first.pk}": "on"})["response"].endswith("｜全課に注意喚起")
+
+
+def test_nobody_is_said_to_have_received_a_mail_or_is_asked_to_delete_it_unless_the_office_says_so(people):
+    incident = leak("80名分", channel="mail_cc", leakage="yes", **WORDED)
+    for kind in (LETTER, RELEASE):
+        text = "".join(printed(incident, kind).values())
+        assert [words for words in ("80名です", "削除") if words in text] == []
+    save(people[0], reverse("word_incident", args=[incident.pk]), asks_deletion="on", receivers="80")
+    letter = printed(incident, LETTER)
+    assert "受け取った方は、80名です。" in letter["overview"]
+    assert "削除してください" in letter["advice"]
+
+
+def test_a_later_letter_names_the_first_and_quotes_only_what_that_printed(people):
+    office = people[0]
+    incident = leak(recipient="other_person", cause="確認不足", **WORDED)
+    sent_off(draft(incident, LETTER))
+    edited(Incident.objects.get(), "150名分", recipient="unspecified", data_items="氏名", item_change="removed")
+    letter = draft(incident, LETTER)
+    reference = f"この通知は、{format_date(TODAY)}付けの通知の続報です。"
+    assert texts(letter)["changes"] == reference
+    offered = form_of(office, page("complete_statement", letter)).inputs["change_rows"]
+    assert len(offered.value) == 0
+    said = written(office, letter, change_rows=offered.value_options, text_own_words="調査が終わりました。")
+    assert said["changes"].splitlines()[2:] == ["・個人情報の項目：氏名（前回：氏名、住所）", "・漏えい先：不特定"]
+    assert "調査が終わりました。" in whole(letter)
+    assert "別人" not in whole(letter)
+
+
+def test_a_later_report_has_each_new_value_ticked_and_no_sentence_on_the_rest(people):
+    incident = leak(**WORDED)
+    sent_off(draft(incident, PROMPT))
+    assert "前回の報告からの" not in whole(draft(incident, FINAL))
+    edited(Incident.objects.get(), "160名分", finder="受信者")
+    final = draft(incident, FINAL)
+    assert texts(final)["changes"].splitlines() == ["・件数・人数：160名分（前回：150名分）", "・発見者：受信者"]
+    assert written(people[0], final, change_rows=[f"{incident.pk}-finder"])["changes"] == "・発見者：受信者"
+
+
+@pytest.mark.parametrize("has_letter", [False, True])
+def test_a_letter_that_is_somebodys_first_is_no_sequel(people, has_letter):
+    incident = leak("7名分", "rule43_1", has_special_care=True, cause="確認不足", **WORDED)
+    if has_letter:
+        sent_off(draft(incident, LETTER))
+    else:
+        called(incident, persons=7, reach="owed")
+    edited(Incident.objects.get(), "9名分" if has_letter else "7名分", cause="持出し")
+    assert [words for words in ("続報", "前回", "改め") if words in whole(draft(incident, LETTER))] == []
+
+
+def test_a_blank_stays_blank_and_holds_up_no_prompt_report(people):
+    office = people[0]
+    incident = leak(actor="contractor", data_items="", **WORDED)
+    for kind in (RELEASE, LETTER, COUNCIL):
+        assert [words for words in ("調査中", "検討中", "今後の対応") if words in whole(draft(incident, kind))] == []
+    report = draft(incident, PROMPT)
+    form = form_of(office, page("complete_statement", report))
+    contact = {name: "見本" for name in form.inputs.keys() if name.startswith(OFFICES_OWN)}  # noqa: SIM118
+    said = written(office, report, number="第1号", **contact)
+    assert [said[key] for key in ("cause", "media", "publication", "measures")] == [""] * 4
+    assert said["contractor"].endswith("名称　（記載なし）")
+    text = "".join(whole(issued(report, TODAY)).split())
+    assert "原因（記載なし）" in text
+    assert [words for words in ("調査中", "未公表") if words in text] == []
+
+
+def test_the_office_marks_a_blank_as_under_investigation_until_it_is_known(people):
+    office = people[0]
+    incident = leak(**WORDED)
+    letter = draft(incident, LETTER)
+    assert written(office, letter, investigated_cause="on")["cause"] == "調査中"
+    assert written(office, letter)["cause"] == "調査中"
+    assert Incident.objects.get().cause == ""
+    assert texts(draft(incident, PROMPT))["cause"] == "調査中"
+    assert written(office, letter, investigated_cause=None)["cause"] == ""
+    assert written(office, letter, investigated_cause="on", text_cause="確認不足")["cause"] == "確認不足"
+
+
+def test_a_released_post_that_sends_the_served_gaps_back_stores_no_fact(people):
+    release = draft(leak(**WORDED), RELEASE)
+    gaps = {"text_cause": "原因は、調査中です。", "text_after": "再発防止策は、検討中です。"}
+    posted = {"paper_day": str(TODAY), "lock": release.lock, **gaps}
+    assert people[0].post(page("complete_statement", release), posted).status_code == 303
+    assert (Incident.objects.get().cause, release.incident.measures.count()) == ("", 0)
+    assert issued(release, TODAY).issued_on == TODAY
+
+
+def test_a_reports_type_and_publication_are_choices_that_give_way_to_what_is_stored(people):
+    office = people[0]
+    incident = leak(**WORDED)
+    report = draft(incident, FINAL)
+    form = form_of(office, page("complete_statement", report))
+    assert form.inputs["text_report_type"].value == "新規・確報（速報を兼ねる）"
+    assert form.inputs["text_publication"].value == ""
+    said = written(office, report, text_report_type="続報・確報", text_publication="公表する予定")
+    assert (said["report_type"], said["publication"]) == ("続報・確報", "公表する予定")
+    Incident.objects.get().store_as(SYSTEM, action="publish_incident", publication="at_once", published_on=str(TODAY))
+    assert written(office, report)["publication"].startswith(f"公表済み（{format_date(TODAY)}")
+
+
+def test_an_open_item_of_a_final_report_is_not_called_under_investigation(people):
+    report = draft(leak(**WORDED), FINAL)
+    day = TODAY + timedelta(days=20)
+    written(people[0], report, open_cause="on", follow_up_on=str(day))
+    assert f"未判明（{format_date(day)}までに追完する予定です。）" in "".join(whole(report).split())
+
+
+def test_a_measure_that_is_done_needs_no_deadline(people):
+    release = draft(leak(**WORDED), RELEASE)
+    said = written(people[0], release, text_after="2人で確認する", measures_done_on=str(TODAY))
+    assert said["after"] == "2人で確認します。（実施済み）"
+    assert list(release.incident.measures.values_list("due_on", "done_on")) == [(None, TODAY)]
+
+
+def test_the_mail_address_and_the_telephone_number_are_offered_from_their_last_use(people):
+    office = people[0]
+    first = leak(telephone="03-0000-1111", **WORDED)
+    report = draft(first, PROMPT)
+    inputs = form_of(office, page("complete_statement", report)).inputs
+    mail = [name for name in inputs.keys() if name.startswith("blank_contact")][-1]  # noqa: SIM118
+    written(office, report, **{mail: "privacy@example.jp"})
+    sent_off(report)
+    second = leak(department=first.department)
+    assert form_of(office, page("complete_statement", draft(second, PROMPT))).inputs[mail].value == "privacy@example.jp"
+    assert form_of(office, reverse("word_incident", args=[second.pk])).inputs["telephone"].value == "03-0000-1111"
+    assert not form_of(office, reverse("word_incident", args=[leak().pk])).inputs["telephone"].value

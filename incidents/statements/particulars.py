@@ -3,6 +3,7 @@
 import re
 from collections.abc import Iterator
 
+from common.municipality import localize
 from common.wareki import Precision
 from incidents import occurrence
 from incidents.models import Incident, Recipient
@@ -47,10 +48,9 @@ def days_sentence(incident: Incident) -> str:
 
 def known_days(incident: Incident, joint: str = "：") -> list[str]:
     """Return the days of knowing other than the 発覚日, each under its own label."""
-    names = ["department_knew_on"]
+    days = {"所管課が知った日": incident.department_knew_on.told()}
     if not incident.noticed_on and incident.first_known_on != incident.department_knew_on:
-        names.insert(0, "office_knew_on")
-    days = {Incident._meta.get_field(name).verbose_name: getattr(incident, name).told() for name in names}
+        days = {localize("情報公開課が知った日"): incident.office_knew_on.told(), **days}
     return [f"{label}{joint}{day}" for label, day in days.items() if day not in ("", incident.noticed_on.told())]
 
 

@@ -27,10 +27,14 @@ class Inbox(NamedTuple):
     awaited: Pile
 
     def counts(self) -> dict[str, int]:
-        """Return how many cases wait: this week's as "home", and all by their list."""
+        """Return this week's rows as "home", and by their list how many cases wait."""
         counts: Counter[str | None] = Counter()
+        counted = set()
         for row in self.own.rows:
-            counts[row.source.counted_in] += row.size
+            if row.folded or row.task.case not in counted:  # a case has a row for each pressing duty
+                counts[row.source.counted_in] += row.size
+            if not row.folded:
+                counted.add(row.task.case)
         for source, count in self.own.rest.items():
             counts[source.counted_in] += count
         return {page: count for page, count in counts.items() if page} | {"home": self.own.current.total}
@@ -116,10 +120,11 @@ def _reading(found: queries.Found, limit: int) -> _Reading:
 
 
 def _watched_reading(found: queries.Found, limit: int) -> _Reading:
-    """Only the legal deadlines that are late or near."""
+    """Only the legal deadlines that are late or near, and the duties that have no day."""
     source = found.source
     rows = (row_for(source, task, rank) for rank, task in enumerate(found.read(limit)))
-    near = [heads.as_seen_by_office_head(row) for row in rows if row.tier is Tier.LEGAL and not row.task.is_awaited]
+    pressing = (row for row in rows if row.tier is Tier.LEGAL or row.is_pressing_duty)
+    near = [heads.as_seen_by_office_head(row) for row in pressing if not row.task.is_awaited]
     unread = range(limit, found.total) if len(near) == limit else ()
     return _Reading([Batch(source, near, unread)], Batch(source, []))
 

@@ -1,6 +1,5 @@
 """What waits of incidents and of their 横展開."""
 
-from collections.abc import Iterator
 from dataclasses import replace
 from datetime import date, timedelta
 from typing import Any, cast
@@ -11,16 +10,13 @@ from django.urls import reverse, reverse_lazy
 
 from common.publication import awaits_upload
 from history.models import TrackedModel
-from incidents.audiences.accounts import PUBLIC
-from incidents.audiences.messages import logs_of
-from incidents.audiences.updates import Update, updates_of, watched
+from incidents.audiences.tasks import UpdatesOwed
 from incidents.cases.council_reports import items_without_report, report_due_on
-from incidents.cases.narrowing import TO_FINISH, TO_REPORT
+from incidents.cases.narrowing import TO_FINISH
 from incidents.cases.promises import unknown_items
-from incidents.cases.rechecks import PUBLISHED_TABLES, outdated, to_judge
+from incidents.cases.rechecks import PUBLISHED_TABLES, outdated
 from incidents.cases.steps import tab_url
-from incidents.duties.standing import Duties, duties_of_all, may_owe
-from incidents.duties.steps import judgement_url, needs_review, wait_for_facts
+from incidents.duties.tasks import TO_ACCEPT, ReportsOwed, acceptance, shared_duties
 from incidents.models import (
     DutyAnswer,
     DutyReply,
@@ -33,7 +29,6 @@ from incidents.models import (
     SpreadAnswer,
     SpreadStatus,
     Statement,
-    StatementKind,
     StatementStatus,
     TimelineEvent,
     YearlyTable,
@@ -41,21 +36,14 @@ from incidents.models import (
 from incidents.plain.conditions import looks_plain
 from incidents.publication.publishing import overtaken, periods, policy_on, suggestion, unpublished
 from organization.models import Role
-from web.tasks import Calendar, Due, Priority, Task, TaskSource, department_names, register
+from web.tasks import Calendar, Priority, Task, TaskSource, department_names, register
 from web.tasks.arrivals import first_of, first_written, last_written, latest
 from web.tasks.keys import case_key_of
 
-Owing = tuple[Incident, Duties]
+__all__ = ["ReportsOwed", "UpdatesOwed"]  # importing them registers them
+
 _UNREAD = TimelineEvent.objects.in_use().filter(is_unread=True)
 _SPREADS = Calendar("spreads", "横展開の照会", 90)
-
-
-def _duties(source: TaskSource, cases: list[Incident]) -> dict[Incident, Duties]:
-    """Of `cases` at least; the sources of one page judge each case once."""
-    known: dict[Incident, Duties] = source.shared("duties of incidents", dict)
-    if new := [case for case in cases if case not in known]:
-        known.update(zip(new, duties_of_all(new, source.day), strict=True))
-    return known
 
 
 class Incidents(TaskSource):
@@ -70,114 +58,19 @@ class Incidents(TaskSource):
 
 
 @register
-class ReportsOwed(TaskSource):
-    """Incidents in which a report, a judgement or a notice is owed."""
-
-    code = "incident_clocks"
-    title = "判定・報告・通知が必要な事故"
-    order = 10
-    is_legal = True
-    assumed_days = 0
-    head_action = "view_incident"
-    actions, roles = ("answer_duties", "reopen_incident", "draft_statement"), [Role.OFFICE]
-    counted_in, list_url = "incident_list", reverse_lazy("incident_list", query={"todo": TO_REPORT})
-    calendar = Calendar("incidents", "事故の報告", 10)
-    related, is_computed = ["department__parent"], True
-    queryset = may_owe(Incident.objects.all())
-    arose = first_written(Incident)
-    has_further_steps = True
-
-    def read(self, rows: QuerySet) -> list[Owing]:
-        """First those whose day of knowing is not exact: more of their time may have run than it seems."""
-        rows = rows.filter(self.shared("incidents to judge", to_judge))
-        cases = list(super().read(rows.annotate(changed_at=last_written(Incident))))
-        duties = _duties(self, cases)
-        found = [(case, duties[case]) for case in cases if duties[case].open_points]
-        return sorted(found, key=lambda item: (not item[1].lacks_the_day, _next_day(item[1]) or date.max))
-
-    def task(self, row: Owing) -> Task:
-        case, duties = row
-        detail = "　".join([*department_names(case), *_owed_words(duties)])
-        task = self.line(
-            case, detail=detail, day=_next_day(duties), since=_owed_since(case, duties), **_step(case, duties)
-        )
-        if case.status == IncidentStatus.REPORTED:
-            return replace(task, key=self.key_of(case, IncidentsToAccept.code))
-        return task
-
-    def dates(self, row: Owing) -> Iterator[Due]:
-        """Also while it is not yet judged whether the reports are owed."""
-        case, duties = row
-        for deadline in duties.awaited:
-            title = f"{deadline.label}{'' if duties.running else '（判定待ち）'}：{case}"
-            yield from self.entry(case, day=deadline.last, title=title, part=f"{deadline.law} {deadline.kind}")
-
-
-def _owed_since(case: Incident, duties: Duties) -> date | None:
-    """A new judgement, a further report or a withdrawal is owed only from the change that calls for it."""
-    is_judged_again = needs_review(duties) and not duties.unsettled
-    if (duties.follow_ups or is_judged_again) and not (duties.running or duties.notice.is_open):
-        return latest(case.filed_on, vars(case).get("changed_at"))
-    return case.filed_on
-
-
-def _next_day(duties: Duties) -> date | None:
-    return min((deadline.last for deadline in duties.awaited), default=None)
-
-
-def _acceptance(case: Incident, duties: Duties) -> dict[str, str]:
-    if looks_plain(case, duties):
-        url = reverse("settle_incident", args=[case.pk])
-        return {"verb": "事故の報告を確認して終了する", "button": IncidentsToAccept.button, "step_url": url}
-    return {"verb": IncidentsToAccept.verb, "button": IncidentsToAccept.button}
-
-
-def _step(case: Incident, duties: Duties) -> dict[str, str]:
-    if case.status == IncidentStatus.REPORTED:
-        return _acceptance(case, duties)
-    if not duties.is_known or duties.lacks_the_day:
-        return {"verb": "発覚日を入力して対応する", "button": "発覚日を入力"}
-    if any(deadline.kind == StatementKind.PROMPT for deadline in duties.running):
-        if needs_review(duties):  # new answers would void the paper
-            return {"verb": "再判定して速報を提出する", "button": "再判定"}
-        return {"verb": "速報を提出する"}  # one head that applies is enough, so the others can wait
-    can_go_on = wait_for_facts(duties) and (duties.running or duties.lacks_guideline_report)
-    if (duties.undecided or duties.strays) and not can_go_on:
-        form = "" if case.status == IncidentStatus.CLOSED else judgement_url(case, duties)
-        return {"verb": "報告の要否を判定する", "button": "判定", "step_url": form}
-    is_reported = not (duties.running or duties.follow_ups or duties.lacks_guideline_report)
-    if is_reported and duties.notice.is_open:
-        return {"verb": "本人に通知する"}
-    return {"verb": "個人情報保護委員会に報告する", "button": "委員会に報告"}
-
-
-def _owed_words(duties: Duties) -> list[str]:
-    if not duties.is_known:
-        return [duties.knowing.words]
-    words = ["発覚日が未確定"] if duties.lacks_the_day else []
-    words += ["報告義務の再判定が必要"] if duties.strays or len(duties.undecided) > len(duties.unsettled) else []
-    words += ["一部の号が未判定" if duties.found else "報告義務が未判定"] if duties.unsettled else []
-    if reports := "、".join(dict.fromkeys(one.label for one in duties.running)):
-        words.append(reports)
-    words += ["特定個人情報の漏えい等報告"] if duties.lacks_guideline_report else []
-    words += dict.fromkeys(one.label for one in duties.follow_ups)
-    left = duties.notice.groups.gap
-    return words + ([f"本人への通知{left and f'（{left}）'}"] if duties.notice.is_open else [])
-
-
-@register
 class IncidentsToAccept(Incidents):
-    code, title, order = "incidents_to_accept", "受付待ちの事故", 11
+    code = TO_ACCEPT
+    title = "受付待ちの事故"
+    order = 11
     priority = Priority.REVIEW
     verb = "事故の報告を受け付ける"
-    button = "報告を確認"
     actions = ("accept_incident",)
     list_url = reverse_lazy("incident_list", query={"status": IncidentStatus.REPORTED})
     has_further_steps = True
 
     def tasks(self, items: list[Incident]) -> list[Task]:
-        duties = _duties(self, items)
-        return [self.line(case, detail=self.task(case).detail, **_acceptance(case, duties[case])) for case in items]
+        duties = shared_duties(self, items)
+        return [self.line(case, detail=self.task(case).detail, **acceptance(case, duties[case])) for case in items]
 
 
 @register
@@ -196,13 +89,13 @@ class OwnIncidents(Incidents):
         answers = DutyAnswer.objects.filter(incident=OuterRef("pk"))
         rows = rows.annotate(may_be_reportable=~Exists(answers) | Exists(answers.exclude(reply=DutyReply.NO)))
         cases = super().read(rows.annotate(has_events=Exists(events), has_measures=Exists(measures)))
-        _duties(self, [case for case in cases if case.status == IncidentStatus.REPORTED and case.cause])
+        shared_duties(self, [case for case in cases if case.status == IncidentStatus.REPORTED and case.cause])
         return cases
 
     def task(self, row: Any) -> Task:
         # The days for a 速報 may be running.
         task = replace(super().task(row), concerns_head=row.may_be_reportable)
-        if row.status == IncidentStatus.REPORTED and row.cause and looks_plain(row, _duties(self, [row])[row]):
+        if row.status == IncidentStatus.REPORTED and row.cause and looks_plain(row, shared_duties(self, [row])[row]):
             return replace(task, is_awaited=True)
         if not row.has_events and row.may_be_reportable:
             target = row.filed_on and row.filed_on + timedelta(days=1)  # the office needs it for the 速報
@@ -258,8 +151,9 @@ class MeasuresToDo(TaskSource):
 
     def task(self, row: Measure) -> Task:
         verb = "本人への通知に代わる措置を実施して報告する" if row.is_substitute else ""
-        priority = Priority.PROMPT if row.is_substitute else None
-        task = self.line(row, verb=verb, state=("accepted", "未完了"), priority=priority)
+        task = self.line(row, verb=verb, state=("accepted", "未完了"))
+        if row.is_substitute:
+            task = replace(task, priority=Priority.PROMPT, duty="本人への通知に代わる措置")
         return self.owed_by(row.owner.pk if row.owner else None, task, "措置の実施を督促する")
 
 
@@ -269,6 +163,7 @@ class ReportsToComplete(TaskSource):
     priority = Priority.PROMPT
     verb = "確報で不明とした項目を追完する"
     button = "追完"
+    head_action = "view_incident"
     actions, counted_in = ("reopen_incident", "draft_statement"), "incident_list"
     calendar, calendar_name, ordering = ReportsOwed.calendar, "確報の追完：{name}", ["follow_up_on", "pk"]
 
@@ -287,7 +182,10 @@ class ReportsToComplete(TaskSource):
         found = list(unknown_items().filter(statement__incident__in=items).select_related("statement"))
         headings = {row: [one.heading for one in found if one.statement.incident_id == row.pk] for row in items}
         issued = {section.statement.incident_id: section.statement.issued_on for section in found}
-        return [self.line(row, detail="、".join(headings[row]), since=issued.get(row.pk)) for row in items]
+        return [
+            self.line(row, detail="、".join(headings[row]), since=issued.get(row.pk), duty="確報の追完")
+            for row in items
+        ]
 
 
 @register
@@ -327,7 +225,8 @@ class PublicationsToDo(TaskSource):
         applying = DutyAnswer.objects.filter(incident=OuterRef("pk"), reply=DutyReply.YES)
         cases, policy = list(super().read(rows.annotate(has_heads=Exists(applying)))), policy_on(self.day)
         judged = [case for case in cases if policy and (case.has_heads or case.status != IncidentStatus.CLOSED)]
-        duties, last = _duties(self, judged), periods(self.day, policy.batch_months if policy else 6)[0].last
+        duties = shared_duties(self, judged)
+        last = periods(self.day, policy.batch_months if policy else 6)[0].last
         found = []
         for case in cases:
             by_policy = overtaken if case.publication else suggestion
@@ -386,46 +285,6 @@ class HeldPublications(TaskSource):
 
     def task(self, row: Incident) -> Task:
         return self.line(row, is_awaited=row.held_until is not None and self.day < row.held_until)
-
-
-@register
-class UpdatesOwed(TaskSource):
-    """An incident has one task, which lists the audiences to whom something was printed that is no longer so."""
-
-    code = "incident_updates"
-    title = "伝えた内容と異なる事故"
-    order = 15
-    priority = Priority.PROMPT
-    verb = "変わった内容を改めて伝える"
-    button = "変更を確認"
-    assumed_days = 0
-    actions = ("waive_update",)
-    counted_in = "incident_list"
-    is_computed = True
-    can_return = True
-    related = ["kind", "partner"]
-    queryset = watched(Incident.objects.all())
-    arose = last_written(Incident)
-
-    def read(self, rows: QuerySet) -> list[tuple[Incident, list[Update]]]:
-        cases = list(super().read(rows.filter(self.shared("incidents to judge", to_judge))))
-        duties = _duties(self, cases)
-        logs = logs_of(tuple(case.pk for case in cases))
-        found = []
-        for case in cases:
-            if owed := [update for update in updates_of(case, duties[case], logs[case.pk]) if update.is_task]:
-                found.append((case, owed))
-        return found
-
-    def task(self, row: tuple[Incident, list[Update]]) -> Task:
-        case, updates = row
-        titles = "、".join(update.title for update in updates)
-        labels = "、".join(dict.fromkeys(change.label for update in updates for change in update.changes))
-        detail = f"{titles}（変更：{labels}）"
-        if [update.key for update in updates] == [PUBLIC]:
-            url = reverse("decide_publication", args=[case.pk])
-            return self.line(case, detail=detail, verb="事故の公表内容を訂正する", button="訂正", step_url=url)
-        return self.line(case, detail=detail, step_url=reverse("waive_update", args=[case.pk]))
 
 
 @register

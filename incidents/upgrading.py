@@ -4,13 +4,26 @@ import logging
 from datetime import timedelta
 
 from django.db import DEFAULT_DB_ALIAS, transaction
+from django.db.models import Q
 from django.utils import timezone
 
 from common import newer
 from history.keys import WrongKeys
 from history.writing import SYSTEM
 from incidents.audiences import conversion
-from incidents.models import CauseCode, Incident, IncidentKind, IncidentStatus, Measure, YearlyTable
+from incidents.audiences.accounts import present_account
+from incidents.audiences.causes import cause_of
+from incidents.models import (
+    Audience,
+    CauseCode,
+    FactRecord,
+    Incident,
+    IncidentKind,
+    IncidentStatus,
+    Measure,
+    StatementKind,
+    YearlyTable,
+)
 from incidents.publication import corrections, publishing, sheets, wording
 from incidents.statements import wording_baselines
 
@@ -25,6 +38,7 @@ def after_migrate(using: str, **kwargs: object) -> None:
     try:
         add_attacks("edit_reference")
         conversion.convert()
+        _settle_causes()
         _make_notes_private()
         _add_substitute_tasks()
         _add_publication_tasks()
@@ -42,6 +56,15 @@ def add_attacks(action: str) -> None:
                 position = max(model.objects.values_list("position", flat=True), default=-1) + 1
                 row = model(position=position, source_note="見本：標準の区分として登録した例", **values)
                 row.store_as(SYSTEM, action=action, reason="不正アクセス等の区分の追加")
+
+
+@transaction.atomic
+def _settle_causes() -> None:
+    """An earlier release did not ask whether to tell the persons a new cause, so only later changes raise that task."""
+    notices = Q(statement__kind=StatementKind.NOTICE) | Q(telling__audience=Audience.PERSONS)
+    for record in FactRecord.objects.filter(notices, settled_cause__isnull=True).select_related("incident"):
+        record.settled_cause = cause_of(present_account(record.incident))
+        record.save_as(SYSTEM, action="edit_incident", reason=conversion.REASON)
 
 
 @transaction.atomic

@@ -57,7 +57,7 @@ def as_seen_by_head(row: Row) -> Row:
 
 
 def watched_by_office_head(source: TaskSource) -> TaskSource | None:
-    """Return a copy that reads the office's legal deadlines for its head, who may see the cases but takes no step."""
+    """Return a copy that reads the office's legal duties for its head, who may see the cases but takes no step."""
     if not source.head_action or Post.OFFICE_HEAD not in source.user.roles_today:
         return None
     watched = copy(source)
@@ -72,5 +72,6 @@ def is_watched(source: TaskSource) -> bool:
 
 def as_seen_by_office_head(row: Row) -> Row:
     detail = f"担当者の処理：{row.task.verb}"
-    task = replace(row.task, verb="担当者に状況を確認する", detail=detail, button="状況を確認", step_url="")
+    verb = f"{row.task.duty}の状況を確認する" if row.task.duty else "担当者に状況を確認する"
+    task = replace(row.task, verb=verb, detail=detail, button="状況を確認", step_url="")
     return row._replace(task=task)

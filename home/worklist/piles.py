@@ -98,7 +98,8 @@ def pile_of(batches: Sequence[Batch], room: int) -> Pile:
             rows.append(_folded(batch._replace(rows=left), room))
         else:
             rest[batch.source] += len(batch.unread)
-    rows += map(_case_row, by_case.values())
+    for of_case in by_case.values():
+        rows += _case_rows(of_case)
     return _cut_short(rows, rest, room)
 
 
@@ -115,8 +116,11 @@ def _cut_short(rows: list[Row], rest: Counter[TaskSource], room: int) -> Pile:
     return Pile(sorted(kept + others[:room], key=urgency), +rest)
 
 
-def _case_row(rows: list[Row]) -> Row:
-    """A deed that two sources name appears once, with the deadline of either. It is a row if either is."""
+def _case_rows(rows: list[Row]) -> list[Row]:
+    """Return the row of the most urgent deed, which the others follow, and one for each other pressing duty.
+
+    A deed that two sources name appears once, with the deadline of either. It is a row if either is.
+    """
     deeds: list[Row] = []
     for row in sorted(rows, key=lambda row: (row.task.countdown is None, not row.source.is_legal, row.source.order)):
         twin = next((place for place, deed in enumerate(deeds) if _is_same_deed(row, deed)), None)
@@ -124,8 +128,9 @@ def _case_row(rows: list[Row]) -> Row:
             deeds.append(row)
         elif row.is_current and not deeds[twin].is_current:
             deeds[twin] = deeds[twin]._replace(task=replace(deeds[twin].task, begins_on=row.source.day))
-    first, *following = sorted(deeds, key=_place_in_case)
-    return first._replace(following=following)
+    first, *others = sorted(deeds, key=_place_in_case)
+    following = [row for row in others if not row.is_pressing_duty]
+    return [first._replace(following=following), *(row for row in others if row.is_pressing_duty)]
 
 
 def _place_in_case(row: Row) -> tuple[object, ...]:

@@ -87,6 +87,11 @@ class Row(NamedTuple):
         return self.is_due_soon or self.is_prompt or self.is_returned or self.priority is Priority.REVIEW
 
     @property
+    def is_pressing_duty(self) -> bool:
+        """Return whether it is a legal duty that is late, due within a week, or owed without a day."""
+        return bool(self.task.duty) and self.is_current
+
+    @property
     def tier(self) -> Tier:
         if self.is_legal and self.days <= WEEK:
             return Tier.LEGAL
@@ -103,6 +108,8 @@ def row_for(source: TaskSource, task: Task, rank: int) -> Row:
         return Row(source, task, rank, source.assumed_days, None)
     if task.countdown:
         return Row(source, task, rank, task.countdown.days, None)
+    if task.is_undated:  # it is never late, and comes right after today's work
+        return Row(source, task, rank, 1, None)
     target = task.target or _target(source, task)
     if target is None:
         return Row(source, task, rank, source.assumed_days, None)

@@ -17,6 +17,7 @@ from dispatches.models import Dispatch
 from history.sealed import STAND_IN
 from history.writing import SYSTEM
 from incidents.audiences.accounts import account_of
+from incidents.audiences.causes import cause_of
 from incidents.audiences.messages import COMMISSION
 from incidents.duties.coverage import names_my_number
 from incidents.duties.past_facts import exemption_of
@@ -125,6 +126,7 @@ def _store(source: _Source, now: Incident) -> None:
     has_other_number = telephone and _telephone_in(now.contact) not in ("", telephone)
     record.coverage = asdict(coverage)
     record.facts = {**account.facts, "telephone": telephone, "contact": (then if has_other_number else now).contact}
+    record.settled_cause = cause_of(account_of(now, ()))
     record.is_converted = True
     record.save_as(SYSTEM, action="edit_incident", reason=REASON)
 

@@ -10,6 +10,7 @@ from django.db.models import Exists, OuterRef, Subquery
 from common.repeated_reads import read_once
 from dispatches.models import Dispatch
 from incidents.audiences.accounts import Account, account_of, owed_changes
+from incidents.audiences.causes import lacks_cause
 from incidents.duties.coverage import has_new_items
 from incidents.duties.past_facts import records_of
 from incidents.models import (
@@ -80,6 +81,15 @@ class Log:
             if message.paper or message.reach == Reach.UNDELIVERED or not _is_outdated(message, now)
         ]
         return next((notice for notice, _ in _last_notices(notices) if _is_outdated(notice, now)), None)
+
+    def notice_without_cause(self, now: Account) -> Message | None:
+        """Return the oldest letter, or call that counted, whose persons have not all heard the present cause."""
+        notices = [
+            message
+            for message in self.to(Audience.PERSONS)
+            if message.paper or message.reach or not lacks_cause(message.record, now)
+        ]
+        return next((notice for notice, _ in _last_notices(notices) if lacks_cause(notice.record, now)), None)
 
     def has_reached(self, persons: int) -> bool:
         """Return whether the notices so far have reached that many persons, as far as they were counted."""

@@ -8,6 +8,7 @@ from django.db import transaction
 from history.errors import DomainError, ReasonRequired
 from history.writing import Actor
 from incidents.audiences.accounts import Account, present_account
+from incidents.audiences.causes import cause_of
 from incidents.audiences.updates import updates_of
 from incidents.duties.coverage import coverage_of
 from incidents.duties.past_facts import exemption_of
@@ -50,6 +51,7 @@ def record_exemption(incident: Incident, *, actor: Actor) -> None:
 def _store(record: FactRecord, account: Account, actor: Actor, action: str) -> None:
     record.coverage = asdict(account.coverage)
     record.facts = account.facts
+    record.settled_cause = cause_of(account)
     record.save_as(actor, action=action)
 
 

@@ -8,12 +8,22 @@ from django.db.models import Q, QuerySet
 from common.leaks import Law
 from common.repeated_reads import read_once
 from history.facts import ChangedFact
-from incidents.audiences.accounts import POSTING, PUBLIC, Account, Change, compare, owed_changes, present_account
+from incidents.audiences.accounts import (
+    LABELS,
+    POSTING,
+    PUBLIC,
+    Account,
+    Change,
+    compare,
+    owed_changes,
+    present_account,
+)
 from incidents.audiences.messages import AUDIENCE_OF, COMMISSION, Log, Message, logs_of
 from incidents.duties.standing import Duties
 from incidents.models import Audience, FactRecord, Incident, IncidentStatus, Statement, StatementKind
 from incidents.models.statements import disposed_incidents
 from incidents.publication.corrections import is_summary_outdated, present_facts
+from printing.prose.filling import letters
 
 _TITLES: dict[str, str] = {
     Audience.STATE: f"{COMMISSION}への続報",
@@ -31,6 +41,7 @@ class Update:
 
     One that `is_duty` is among the incident's duties too, and has their task and their step.
     One that `is_posting` is about the release on the public page; `to_post` is a later one that is still true.
+    One that `is_only_cause` makes no letter untrue: it asks whether to tell the persons a cause that is news to them.
     """
 
     incident: Incident
@@ -42,6 +53,7 @@ class Update:
     is_duty: bool = False
     is_posting: bool = False
     to_post: Statement | None = None
+    is_only_cause: bool = False
 
     @property
     def key(self) -> str:
@@ -63,6 +75,8 @@ class Update:
         verb = _VERBS[self.audience]
         if self.is_cancellation:
             return f"{verb}した後に、事故を取り消しました。その旨を連絡し、記録してください。"
+        if self.is_only_cause:
+            return "通知した後に、原因が判明したか、変わりました。本人に知らせるかどうかを判断してください。"
         if self.is_posting:
             return f"公表ページに掲載しているプレスリリースの内容（{labels}）が、現在の事実と異なります。"
         return f"{verb}した後に、{verb}した内容（{labels}）が変わりました。"
@@ -77,8 +91,9 @@ class Update:
         waiver = (self.incident.waived_updates or {}).get(self.key)
         if not waiver:
             return ""
-        waived = {(label, after) for label, _before, after in waiver["values"]}
-        return waiver["reason"] if all((change.label, change.after) in waived for change in self.changes) else ""
+        waived = {(label, letters(after)) for label, _before, after in waiver["values"]}
+        holds = all((change.label, letters(change.after)) in waived for change in self.changes)
+        return waiver["reason"] if holds else ""
 
     @property
     def is_task(self) -> bool:
@@ -105,15 +120,11 @@ def paper_updates(incident: Incident, duties: Duties, log: Log | None = None) ->
     if incident.status != IncidentStatus.OPEN and not is_left:
         return
     log = log or logs_of((incident.pk,))[incident.pk]
-    if not any(message.paper for message in log.messages):
+    if not any(message.paper or duties.notice.articles for message in log.messages):
         return
     now = log.present_account(incident)
     yield from _report_updates(incident, now, duties, log)
-    # Where everybody is owed the notice again, that duty is the task, and only an exemption ends it.
-    is_owed_to_all = duties.notice.is_open and not duties.notice.groups.told
-    if not is_owed_to_all and (letter := log.outdated_letter(now)):
-        changes = owed_changes(letter.account, now, Audience.PERSONS)
-        yield Update(incident, Audience.PERSONS, changes, letter, StatementKind.NOTICE)
+    yield from _notice_updates(incident, now, duties, log)
     if (release := log.last_to(Audience.PRESS)) and (changes := owed_changes(release.account, now, Audience.PRESS)):
         yield Update(incident, Audience.PRESS, changes, release, StatementKind.PRESS_RELEASE)
     yield from _posting_updates(incident, now, log)
@@ -143,6 +154,22 @@ def _report_updates(incident: Incident, now: Account, duties: Duties, log: Log) 
         changes = [change for change in compare(last.account, now, Audience.STATE) if change.is_owed or follow_ups]
         if changes:
             yield Update(incident, Audience.STATE, changes, last, last.paper.kind, str(law), is_duty=bool(follow_ups))
+
+
+def _notice_updates(incident: Incident, now: Account, duties: Duties, log: Log) -> Iterator[Update]:
+    """The cause is an item of a notice that the law requires, so there it counts also if it was blank or spoken."""
+    # Where everybody is owed the notice again, that duty is the task, and only an exemption ends it.
+    if duties.notice.is_open and not duties.notice.groups.told:
+        return
+    letter = log.outdated_letter(now)
+    changes = owed_changes(letter.account, now, Audience.PERSONS) if letter else []
+    notice = log.notice_without_cause(now) if duties.notice.articles else None
+    label = LABELS[Audience.PERSONS]["cause"]
+    if notice and all(change.label != label for change in changes):
+        changes.append(Change(label, notice.account.words("cause"), now.words("cause")))
+    if changes:
+        last = letter or notice
+        yield Update(incident, Audience.PERSONS, changes, last, StatementKind.NOTICE, is_only_cause=letter is None)
 
 
 def _posting_updates(incident: Incident, now: Account, log: Log) -> Iterator[Update]:

@@ -350,8 +350,12 @@ class Progress:
                 step = Step(update.title, note=update.note, button=self._button("対応中に戻す", "reopen_incident"))
             else:
                 step = self._to_send(update.title, update.note, StatementKind(update.kind), update.law)
-            rewording = [] if update.law or update.waiver else self._links("対外的な概要を改める", "word_incident")
-            yield replace(step, links=[*step.links, *self._waiver_links, *rewording])
+            keeps_summary = update.law or update.waiver or update.is_only_cause
+            rewording = [] if keeps_summary else self._links("対外的な概要を改める", "word_incident")
+            calls = []
+            if update.audience == Audience.PERSONS and step.is_open and not update.is_cancellation:
+                calls = self._links("電話・訪問で伝えた", "edit_tellings", f"?audience={Audience.PERSONS}")
+            yield replace(step, links=[*step.links, *calls, *self._waiver_links, *rewording])
 
     def _guideline_notice(self, title: str) -> Step:
         """Under no head the guideline leaves it to the office (別添2 4A※), so closing does not wait for it."""

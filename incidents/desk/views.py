@@ -2,6 +2,7 @@
 
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
+from functools import cached_property
 from typing import Any
 from uuid import UUID, uuid4
 
@@ -26,11 +27,12 @@ from incidents.cases.views.similar import similar_panel
 from incidents.desk.bends import BENDS
 from incidents.desk.paper_form import WritePaper
 from incidents.duties.steps import OPEN_ONLY
-from incidents.models import Statement, StatementKind, StatementStatus, TimelineEvent
+from incidents.models import LEAK_REPORTS, Statement, StatementKind, StatementStatus, TimelineEvent
 from incidents.statements.checks import missing_parts, needs_wording
 from incidents.statements.choices import has_unseen_choices
 from incidents.statements.form_items import other_organ
 from incidents.statements.paper_kind import STATEMENTS, stored_statement
+from incidents.statements.report_contacts import Lead, leads_of, report_contacts
 from incidents.statements.services import compose_statement
 from incidents.statements.sheets import code_of
 from organization import rules
@@ -73,7 +75,8 @@ class IncidentDesk(Desk[Statement]):
 
     def __init__(self, request: SignedInRequest, pk: int) -> None:
         unread = TimelineEvent.objects.in_use().filter(incident=OuterRef("pk"), is_unread=True)
-        incidents = with_related(INCIDENTS).annotate(has_new_facts=Exists(unread))
+        contacts = report_contacts().filter(incident=OuterRef("pk"))
+        incidents = with_related(INCIDENTS).annotate(has_new_facts=Exists(unread), has_report_contact=Exists(contacts))
         incident = rules.find(incidents, request.user, "view_incident", pk=pk)
         self.context = case_context(request, incident)
         super().__init__(request, self.context["incident"], self.context["may"])
@@ -91,7 +94,7 @@ class IncidentDesk(Desk[Statement]):
         return [self._with_left_link(self._with_approval_wait(step)) for step in self._led_steps()]
 
     def _with_left_link(self, step: Step) -> Step:
-        """Offer a 速報 that was made on the Commission's site its own way, before any text is written."""
+        """Offer a report that was made on the Commission's site its own way, before any text is written."""
         if not (self.may_issue and step.is_open):
             return step
         if step.paper and step.paper.status == StatementStatus.DRAFT:
@@ -102,10 +105,36 @@ class IncidentDesk(Desk[Statement]):
             law = step.button.fields.get("law")
         else:
             return step
-        if kind != StatementKind.PROMPT:
+        if kind not in LEAK_REPORTS:
             return step
-        url = reverse("draft_statement", args=[self.case.pk], query={ISSUING: LEFT, "law": law})
-        return replace(step, links=[*step.links, Link("既に報告した", url)])
+        leads = [lead for lead in self.leads if law in lead.laws and lead.kind in (kind, StatementKind.FINAL)]
+        leads.sort(key=lambda lead: lead.kind != kind)
+        if leads and not leads[0].begun:
+            return self._led_from_contact(step, leads[0], {"kind": kind, "law": law})
+        if leads and leads[0].begun != step.paper:  # a 確報 that does for this 速報, or the other law's report
+            return replace(step, optional=True)
+        url = reverse("draft_statement", args=[self.case.pk], query={ISSUING: LEFT, "kind": kind, "law": law})
+        label = "既に報告した" if kind == StatementKind.PROMPT else "既に提出した"
+        return replace(step, links=[*step.links, Link(label, url)])
+
+    @cached_property
+    def leads(self) -> list[Lead]:
+        """There are none for a paper that was asked for, nor for a form that was open before the contact came."""
+        if not self.case.has_report_contact or self.asked or self.request.method == "POST":
+            return []
+        return list(leads_of(self.case, self.progress.duties))
+
+    def _led_from_contact(self, step: Step, lead: Lead, query: dict[str, object]) -> Step:
+        """The contact may be wrong, so the report can still be written here."""
+        contact = lead.contact
+        named = f"{contact.told_on.told()}の{contact.get_report_kind_display()}"
+        note = f"報告・通知先に、{named}の記録があります。ここで登録するまで、報告済みには数えません。"
+        own = reverse("draft_statement", args=[self.case.pk], query=query)
+        links = [
+            Link("報告していないため、ここで作成する", self.paper_url(step.paper) if step.paper else own),
+            Link("その記録を取消し", reverse("remove_telling", args=[self.case.pk, contact.pk])),
+        ]
+        return replace(step, note=note, links=links, button=Button(lead.label, lead.url), paper=None, wait=None)
 
     def _with_approval_wait(self, step: Step) -> Step:
         paper = step.paper
@@ -155,7 +184,7 @@ class IncidentDesk(Desk[Statement]):
         name, row = Route.of(button.url).name, step.paper
         if self.asked not in (None, row) or not rules.may(self.request.user, "accept_incident"):
             return None
-        if name == "draft_statement":
+        if name == "draft_statement" and button.post:
             kind, law = str(button.fields["kind"]), str(button.fields["law"])
             row = compose_statement(self.case, kind=kind, law=law, paper_day=self.progress.duties.day)
         if row and row.status == StatementStatus.DRAFT:

@@ -60,4 +60,14 @@ class Migration(migrations.Migration):
             name='made_by',
             field=models.CharField(blank=True, choices=[('ward', '区'), ('contractor', '委託事業者'), ('operator', '指定管理者'), ('subcontractor', '再委託先'), ('recipient', '外部提供先')], default='', max_length=16, verbose_name='実施主体'),
         ),
+        migrations.AddField(
+            model_name='factrecord',
+            name='settled_cause',
+            field=models.JSONField(blank=True, editable=False, null=True, verbose_name='再通知の確認が不要な原因'),
+        ),
+        migrations.AddField(
+            model_name='historicalfactrecord',
+            name='settled_cause',
+            field=models.JSONField(blank=True, editable=False, null=True, verbose_name='再通知の確認が不要な原因'),
+        ),
     ]

@@ -27,6 +27,9 @@ class FactRecord(TrackedModel):
     coverage = models.JSONField("通知・報告の範囲", editable=False)
     # By name, as incidents.audiences.accounts.account_of gives them.
     facts = models.JSONField("伝えた内容", editable=False)
+    # The cause about which the office is not asked (incidents.audiences.causes): the one that was told, or in a
+    # record of an earlier release the one at the upgrade, which fills it in.
+    settled_cause = models.JSONField("再通知の確認が不要な原因", null=True, blank=True, editable=False)
     is_converted = models.BooleanField("以前の版の履歴から作成", default=False, editable=False)
 
     class Meta:

@@ -22,12 +22,19 @@ _ACTION = "edit_statement"
 
 @transaction.atomic
 def begin_left_report(
-    incident: Incident, *, law: str, sent_on: date, means: str, token: UUID, on: date, actor: Actor
+    incident: Incident,
+    *,
+    law: str,
+    sent_on: date,
+    means: str,
+    token: UUID,
+    on: date,
+    actor: Actor,
+    kind: str = StatementKind.PROMPT,
 ) -> Statement:
-    """Return the 速報's draft, a new one if there is none, as of `sent_on`."""
+    """Return the report's draft, a new one if there is none, as of `sent_on`."""
     incident = locked(incident, actor, "draft_statement")
     _require_possible(incident, sent_on, on)
-    kind = StatementKind.PROMPT
     draft = incident.statements.filter(kind=kind, law=law, status=StatementStatus.DRAFT).order_by("pk").last()
     if draft is None:
         draft = services.draft_statement(incident, kind=kind, law=law, paper_day=sent_on, token=token, actor=actor)

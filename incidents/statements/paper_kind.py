@@ -31,6 +31,7 @@ from incidents.statements.checks import behind_the_facts, finished_page, known_d
 from incidents.statements.joint_releases import incidents_of
 from incidents.statements.merging import refreshed
 from incidents.statements.recipients import notice_recipients
+from incidents.statements.report_contacts import contact_for, is_left_report
 from organization.municipality import organ_name
 
 _COMMISSION = {"audience": Audience.STATE, "name": COMMISSION, "means": Means.FORM, "is_commission": True}
@@ -124,7 +125,8 @@ class Statements(PaperKind):
         return typed_texts.layout_use(row)
 
     def may_go_first(self, row: Any) -> bool:
-        return bool(row.kind == StatementKind.PROMPT)
+        """A 確報 that has left can only be approved afterwards."""
+        return bool(row.kind == StatementKind.PROMPT or (row.kind == StatementKind.FINAL and is_left_report(row)))
 
     def ways_of(self, row: Any) -> Sequence[str]:
         return _WAYS.get(row.kind, self.ways)
@@ -204,7 +206,7 @@ def _note_telling(row: Any, dispatch: Dispatch, actor: Actor, action: str) -> No
     given = {"incident_id": row.incident_id, "persons": dispatch.options.get("persons"), "note": note}
     if (reach := (row.coverage or {}).get("reach")) in (Reach.RETURNED, Reach.TOLD):
         given["name"] = Reach(reach).label
-    telling = telling or Telling(**given, **RECIPIENTS[row.kind])
+    telling = telling or contact_for(row, day) or Telling(**given, **RECIPIENTS[row.kind])
     if dispatch.way not in ("", telling.means):  # the line for outsiders names the means
         telling.public_text = ""
         telling.is_worded = False

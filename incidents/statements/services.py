@@ -70,6 +70,7 @@ from incidents.statements.joint_releases import incidents_of
 from incidents.statements.joint_sections import layout_key
 from incidents.statements.merging import refreshed
 from incidents.statements.notice_keys import give_key
+from incidents.statements.report_contacts import departure_options
 from incidents.statements.sheets import code_of
 from organization import rules
 from organization.municipality import organ_name
@@ -328,12 +329,13 @@ def issue_statement(
     if row.kind == StatementKind.NOTICE:
         row.coverage = addressed_by(row, persons, reach)
     particulars, drafted_day = replace(particulars, way=particulars.way or means), row.paper_day
+    departure = departure_options(row, particulars)
     with issues.issue(
         row.PAPER_KIND, row, issued_on=issued_on, on=on, actor=actor, particulars=particulars
     ) as dispatch:
         if keeps_day and issued_on not in (on, dispatch.issued_on):
             raise _other_day(dispatch, issued_on, on)
-        dispatch.options = {"records_telling": records_telling, "persons": persons}
+        dispatch.options = {"records_telling": records_telling, "persons": persons, **departure}
         if publishes:  # its sending then records the day of publication too
             dispatch.options["publishes"] = True
         if posts:  # its sending then puts it on the public page

@@ -17,7 +17,7 @@ from django.views.decorators.http import require_GET
 from common.explicit_answers import ask, was_asked, yes_or_no
 from common.repeated_reads import shares_reads
 from common.views import go_to
-from dispatches.forms import ISSUING, LEFT, left_fields
+from dispatches.forms import ISSUING, LEFT
 from dispatches.models import Mode, approval_mode
 from dispatches.services.approvals import Standing
 from dispatches.steps import SUBMIT
@@ -44,12 +44,13 @@ from incidents.statements.comparison import compare
 from incidents.statements.completion import complete_statement, rewrite_statement, unlisted_measures
 from incidents.statements.forms import CompleteStatementForm, DraftStatementForm, IssueForm, StatementForm
 from incidents.statements.joint_releases import incidents_of, readable
+from incidents.statements.left_report_form import LeftReportForm
 from incidents.statements.paper_kind import CANCELLED, STATEMENTS
 from incidents.statements.sheets import code_of
 from organization import rules
 from organization.municipality import organ_name
 from web.editing import ActionView, ServiceFormView, ServiceView
-from web.forms import ReasonForm, StepForm, token_field
+from web.forms import ReasonForm
 from web.obstacles import Obstacle
 from web.refusals import refuse_output
 from web.sheets import sheet_html, sheet_pdf
@@ -59,6 +60,10 @@ _ACTIONS = ["complete_statement", "edit_statement", "redraft_section", "issue_st
 _PAST_DAY = (
     "過去の日付にはできません。既に送付した書類は、日付を戻して保存し、"
     "事故のページの「既に報告した」または「既に送付した書類を登録」で、送付した日を入力してください。"
+)
+_LEFT_REPORT = (
+    "つぎの画面で内容を確認して登録すると、報告済みになります。内容は、事故の記録から作成します。"
+    "報告した後に人数、項目または原因が変わっている場合は、登録の後に「書類を作成」から続報を作成してください。"
 )
 _unkept = cache_control(private=True, no_store=True)  # a browser's copy would outlast the 廃棄
 
@@ -95,27 +100,28 @@ class DraftStatementView(IncidentFormView):
         return {name: self.request.GET.get(name, "") for name in ("kind", "law", "is_voluntary")}
 
     def setup(self, request: HttpRequest, *args: Any, **kwargs: Any) -> None:
-        """With `?issuing=left` it begins a 速報 that was made elsewhere, by its day and way."""
+        """With `?issuing=left` it begins a 速報 or 確報 that was made elsewhere, by its day, way and law."""
         super().setup(request, *args, **kwargs)
         if request.GET.get(ISSUING) == LEFT:
             self.is_left = True
-            self.heading = "報告済みの速報の登録"
+            is_final = request.GET.get("kind") == StatementKind.FINAL
+            self.left_kind = StatementKind.FINAL if is_final else StatementKind.PROMPT
+            name = "確報" if is_final else "速報"
+            self.heading = f"報告済みの{name}の登録"
+            self.explanation = _LEFT_REPORT
             self.submit_label = "報告した内容の確認へ"
-            self.success_message = "報告した日の時点の内容で、速報を作成しました。"
+            self.success_message = f"報告した日の時点の内容で、{name}を作成しました。"
 
     def get_form(self, form_class: Any = None) -> Any:
         if not self.is_left:
             return super().get_form(form_class)
-        form = StepForm(self.request.POST if self.request.method == "POST" else None)
-        asked = left_fields(STATEMENTS.ways_of(Statement(kind=StatementKind.PROMPT)))
-        form.fields |= asked | {"token": token_field()}
-        return form
+        data = self.request.POST if self.request.method == "POST" else None
+        return LeftReportForm(data, incident=self.object, kind=self.left_kind, query=self.request.GET, on=self.today)
 
     def perform(self, form: Any) -> Any:
         if not self.is_left:
             return super().perform(form)
-        law = self.request.GET.get("law", "")
-        return departures.begin_left_report(self.object, law=law, on=self.today, actor=self.user, **form.arguments())
+        return departures.begin_left_report(self.object, on=self.today, actor=self.user, **form.arguments())
 
     def get_next_url(self, result: Any) -> Any:
         """Its further steps are at the desk, which first asks for the wording of a paper for outside."""

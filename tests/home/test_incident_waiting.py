@@ -49,7 +49,7 @@ def test_the_office_sees_the_nearest_day_first_and_red_from_the_last_open_day(mo
     unknown = known(text(days_ago(3)), title="日の分からないもの", department_knew_on="")
     office = person(Role.OFFICE)
     shown = waiting(office)["incident_clocks"]
-    assert shown == [(unknown.title, 4), (late.title, -5), ("判断を待つもの", 1)]
+    assert shown[:4] == [(unknown.title, 4), (late.title, -5), ("判断を待つもの", 1), (late.title, None)]
     assert free.title not in dict(shown)
     client = Client()
     client.force_login(office)

@@ -40,7 +40,7 @@ def own_rows(user, later=0):
     return inbox_of(User.objects.get(pk=user.pk), timezone.localdate() + timedelta(days=later)).own.rows
 
 
-def test_a_leak_is_one_row_that_names_its_prompt_report_and_leads_to_the_other_deeds(department):
+def test_the_row_of_a_leaks_prompt_report_leads_to_the_deeds_that_are_no_pressing_duty(department):
     today = timezone.localdate()
     office = person(Role.OFFICE)
     leak = leaks.reported(department, "200名分", occurred_on=str(today), department_knew_on=str(today))
@@ -48,11 +48,11 @@ def test_a_leak_is_one_row_that_names_its_prompt_report_and_leads_to_the_other_d
     assert (row.task.verb, row.following) == ("事故の報告を受け付ける", [])
     leak.store_as(SYSTEM, action="accept_incident", status="open", publication="at_once", publication_ground="見本")
     answer_duties(leak, answers={"rule43-4": (DutyReply.YES, "見本")}, lock=leak.lock, on=today, actor=SYSTEM)
-    (row,) = own_rows(office, later=1)
-    assert row.task.verb == "速報を提出する"
-    assert [deed.source.code for deed in row.following] == ["publications", "incidents_to_close"]
+    row, notice = own_rows(office, later=1)
+    assert (row.task.verb, notice.task.verb) == ("速報を提出する", "本人に通知する")
+    assert [deed.source.code for deed in row.following] == ["publications", "incident_clocks", "incidents_to_close"]
     page = Visitor(office).client.get(reverse("home")).text
-    assert "ほかに2件の対応" in page
+    assert "ほかに3件の対応" in page
     assert all(f">{deed.task.verb}</a>" in page for deed in row.following)
 
 

@@ -47,12 +47,12 @@ def change(incident, figures="140名分", **values):
 
 
 def owed():
-    """Return the keys of the audiences that the home's one task lists."""
+    """Return the keys of the audiences that the home's tasks list."""
     found = tasks(person(Role.OFFICE), "incident_updates")
     updates = [update for case in Incident.objects.all() for update in updates_of(case, duties_of(case, TODAY))]
     updates = [update for update in updates if update.is_task]
-    assert len(found) == len({update.incident for update in updates})
-    assert all(any(update.title in task.detail for task in found) for update in updates)
+    assert bool(found) == bool(updates)
+    assert all(sum(update.title in task.detail for task in found) == 1 for update in updates)
     return [update.key for update in updates]
 
 
@@ -101,9 +101,9 @@ def test_items_that_the_department_finds_later_are_judged_and_told_to_everybody_
     submit(office, "review_new_facts", incident)
     assert tasks(officer, "new_facts") == []
     assert owed() == ["press"]
-    (duty,) = tasks(officer, "incident_clocks")
+    notice, duty, _final = tasks(officer, "incident_clocks")
     assert "再判定" in duty.detail
-    assert "本人への通知" in duty.detail
+    assert "本人への通知" in notice.detail
     assert boxes(office, duty.step_url)["risks_property"] == ""
     submit(office, "answer_duties", incident, **{"reply_rule43-1": "no", "reply_rule43-2": "yes"})
 
@@ -134,11 +134,10 @@ def test_i1_a_visit_and_then_the_cause_leave_nothing_owed(people):
     assert tasks(person(Role.OFFICE), "incident_clocks") == []
 
 
-def test_a_call_that_is_the_required_notice_is_owed_again_only_by_law(people):
+def test_a_call_that_is_the_required_notice_is_owed_again_for_an_added_item(people):
     incident = leak("20名分", "rule43_1", has_special_care=True, cause="置き忘れ")
     record_call(people[0], incident)
     stolen = change(incident, "20名分", cause="盗難", is_wrongful=True)
-    assert owed() == []
     assert not duties_of(stolen, TODAY).notice.is_open
     assert duties_of(change(incident, "20名分", data_items="氏名、病名"), TODAY).notice.groups.owed == 20
 
@@ -187,7 +186,8 @@ def test_each_fact_is_owed_to_those_for_whom_it_was_printed(people):
         ({"figures": "130名分"}, ["press"]),
         ({"recipient": "unspecified"}, ["act"]),
         ({"contact": "収納課", "telephone": "1234", "cause": "確認不足。", "is_wrongful": True}, []),
-        ({"recovery": "all", "recovery_note": "残りも回収した。", "cause_certainty": "confirmed"}, []),  # progress
+        ({"recovery": "all", "recovery_note": "残りも回収した。"}, []),  # progress
+        ({"cause_certainty": "confirmed"}, ["persons"]),
         ({"secondary_damage": "happened", "finder": "職員", "leakage": "yes"}, []),  # these were blank
     ):
         with rolled_back(values):

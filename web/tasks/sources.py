@@ -58,6 +58,8 @@ class Task:
     is_unattended: bool = False  # the office has it, because its 課 has no account
     begins_on: date | None = None  # where the work begins well before its day: it is a row from this week on
     priority: Priority | None = None  # if not that of its source
+    duty: str = ""  # the name of the legal duty that it is: once it is a row, no other task of its case hides it
+    is_undated: bool = False  # the law says 速やかに and names no day, so it gets no target day
 
 
 @dataclass(frozen=True)
@@ -132,7 +134,7 @@ class TaskSource:
     form = ""  # the route of the form that settles it, if that is not on its page
     list_url: Any = ""  # the list of all of them
     is_legal = False  # its days are the law's: its rows come first, and the head is reminded too
-    head_action = ""  # of such a source: the action by which the office's head sees its cases
+    head_action = ""  # of a source with legal deadlines or duties: the action by which the office's head sees its cases
     announces_arrival = True  # a new task notifies whoever has it
     is_urgent = False  # at the next round, even if the day's notice of new tasks has gone out
     calendar: Calendar | None = None

@@ -4,13 +4,17 @@ from typing import Any
 
 from django.contrib import messages
 from django.http import HttpRequest
+from django.utils import timezone
 
+from common.municipality import localize
 from common.views import as_of
 from incidents.cases.views.answering import IncidentFormView, PartFormView
 from incidents.duties.forms.tellings import EditTellingForm, TellingForm
 from incidents.duties.services import tellings as services
 from incidents.duties.standing import duties_of
 from incidents.models import Audience, Incident, IncidentStatus, Telling
+from incidents.statements.report_contacts import leads_of
+from organization import rules
 from web.forms import ReasonForm
 
 
@@ -18,7 +22,27 @@ def tellings_panel(request: HttpRequest, incident: Incident) -> dict[str, Any]:
     """報告・通知先 by the day asked, the first told first; a day given only as a month stays where it begins."""
     asked = request.GET.get("as_of", "")
     rows = incident.tellings.as_of(as_of(request).day) if asked else incident.tellings.in_use()
-    return {"tellings": rows.select_related("letter")}
+    tellings = list(rows.select_related("letter"))
+    if any(row.report_kind for row in tellings):
+        leads = {lead.contact: lead for lead in leads_of(incident, duties_of(incident, timezone.localdate()))}
+        for row in tellings:
+            row.lead = leads.get(row)
+    return {"tellings": tellings, "may_enter_report": rules.may_on(request.user, "draft_statement", incident)}
+
+
+def _way_to_enter(request: HttpRequest, contact: Telling | None) -> str:
+    """Say that a contact does not meet the report that it names. Return where the user enters that, if they may."""
+    if contact is None or not contact.report_kind:
+        return ""
+    incident = Incident.objects.get(pk=contact.incident_id)
+    for lead in leads_of(incident, duties_of(incident, timezone.localdate())):
+        if lead.contact != contact:
+            continue
+        if rules.may_on(request.user, "draft_statement", incident):
+            messages.warning(request, "まだ報告済みには数えていません。続けて、報告済みの書類として登録してください。")
+            return lead.url
+        messages.warning(request, localize("情報公開課が確認して登録するまで、報告済みには数えません。"))
+    return ""
 
 
 class EditTellingsView(IncidentFormView):
@@ -51,7 +75,7 @@ class EditTellingsView(IncidentFormView):
         return tellings_panel(self.request, self.object)
 
     def get_next_url(self, result: Any) -> Any:
-        return self.request.path
+        return _way_to_enter(self.request, result) or self.request.path
 
 
 class EditTellingView(PartFormView):
@@ -60,6 +84,9 @@ class EditTellingView(PartFormView):
     service = services.edit_telling
     heading = "報告・通知先の編集"
     parts = "tellings"
+
+    def get_next_url(self, result: Any) -> Any:
+        return _way_to_enter(self.request, result) or super().get_next_url(result)
 
 
 class RemoveTellingView(PartFormView):

@@ -1,0 +1,89 @@
+"""The tasks for the audiences that were told something which is no longer so."""
+
+from collections.abc import Iterator, Sequence
+from typing import NamedTuple
+
+from django.db.models import QuerySet
+from django.urls import reverse
+
+from common.leaks import Law
+from incidents.audiences.accounts import PUBLIC
+from incidents.audiences.messages import logs_of
+from incidents.audiences.updates import Update, updates_of, watched
+from incidents.cases.rechecks import to_judge
+from incidents.duties.standing import Duties
+from incidents.duties.tasks import KEPT_WITH, report_task, shared_duties
+from incidents.models import Audience, Incident
+from web.tasks import Priority, Task, TaskSource, register
+from web.tasks.arrivals import last_written
+
+
+class Untold(NamedTuple):
+    """The updates that one task stands for. `words` are its fields, where they are not those of the source."""
+
+    incident: Incident
+    updates: Sequence[Update]
+    words: dict[str, str]
+
+
+@register
+class UpdatesOwed(TaskSource):
+    """Each further report is a task, and so is a change after a notice that the law required. The rest share one."""
+
+    code = "incident_updates"
+    title = "伝えた内容と異なる事故"
+    order = 15
+    priority = Priority.PROMPT
+    verb = "変わった内容を改めて伝える"
+    button = "変更を確認"
+    assumed_days = 0
+    actions = ("waive_update",)
+    head_action = "view_incident"
+    counted_in = "incident_list"
+    is_computed = True
+    can_return = True
+    related = ["kind", "partner", "department__parent"]
+    queryset = watched(Incident.objects.all())
+    arose = last_written(Incident)
+    kept_with = KEPT_WITH
+
+    def read(self, rows: QuerySet) -> list[Untold]:
+        cases = list(super().read(rows.filter(self.shared("incidents to judge", to_judge))))
+        duties = shared_duties(self, cases)
+        logs = logs_of(tuple(case.pk for case in cases))
+        found: list[Untold] = []
+        for case in cases:
+            owed = [update for update in updates_of(case, duties[case], logs[case.pk]) if update.is_task]
+            found += self._untold(case, duties[case], owed)
+        # The home reads only the first ones.
+        return sorted(found, key=lambda untold: "duty" not in untold.words)
+
+    def _untold(self, case: Incident, duties: Duties, updates: Sequence[Update]) -> Iterator[Untold]:
+        others = []
+        for update in updates:
+            if words := _legal_words(update, duties):
+                yield Untold(case, [update], words | {"key": f"{self.key_of(case)}:{update.key}"})
+            else:
+                others.append(update)
+        if [update.key for update in others] == [PUBLIC]:
+            url = reverse("decide_publication", args=[case.pk])
+            yield Untold(case, others, {"verb": "事故の公表内容を訂正する", "button": "訂正", "step_url": url})
+        elif others:
+            yield Untold(case, others, {})
+
+    def task(self, row: Untold) -> Task:
+        titles = "、".join(update.title for update in row.updates)
+        labels = "、".join(dict.fromkeys(change.label for update in row.updates for change in update.changes))
+        fields = {"step_url": reverse("waive_update", args=[row.incident.pk])} | row.words
+        return self.line(row.incident, detail=f"{titles}（変更：{labels}）", **fields)
+
+
+def _legal_words(update: Update, duties: Duties) -> dict[str, str]:
+    """Return the words of an update that follows a report or a notice under the law; nothing for any other."""
+    if update.law:
+        return report_task("続報", Law(update.law), duties) | {"button": UpdatesOwed.button}
+    if update.audience != Audience.PERSONS or not duties.notice.articles:
+        return {}
+    if update.is_only_cause:
+        return {"verb": "原因を本人に知らせるか判断する", "duty": update.title}
+    return {"verb": "変わった内容を本人に通知する", "duty": update.title}

@@ -1,0 +1,186 @@
+"""The tasks for an incident's legal duties: its judgement, each report to the Commission, and the notice."""
+
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
+from datetime import date, timedelta
+from typing import Any, NamedTuple
+
+from django.db.models import QuerySet
+from django.urls import reverse, reverse_lazy
+
+from common.leaks import Law
+from incidents.audiences.messages import COMMISSION
+from incidents.cases.narrowing import TO_REPORT
+from incidents.cases.rechecks import to_judge
+from incidents.duties.clocks import Deadline
+from incidents.duties.standing import Duties, duties_of_all, may_owe
+from incidents.duties.steps import judgement_url, needs_review, wait_for_facts
+from incidents.models import Incident, IncidentStatus, StatementKind
+from incidents.plain.conditions import looks_plain
+from organization.models import Role
+from web.tasks import Calendar, Due, Task, TaskSource, department_names, register
+from web.tasks.arrivals import first_written, last_written, latest
+from web.tasks.sources import WEEK
+
+# Sources that share `shared_duties` must be renewed together.
+KEPT_WITH = "incidents.tasks"
+TO_ACCEPT = "incidents_to_accept"
+_SHORT_NAMES = {Law.ACT: "法第68条", Law.MEDICAL: "法第26条", Law.MY_NUMBER: "番号法"}
+
+
+class Owed(NamedTuple):
+    """One task of an incident, with the deadlines that it has in the calendar."""
+
+    incident: Incident
+    duties: Duties
+    task: Task
+    deadlines: Sequence[Deadline] = ()
+
+
+def shared_duties(source: TaskSource, cases: list[Incident]) -> dict[Incident, Duties]:
+    """Return the duties of `cases` at least. The sources of one page judge each case once."""
+    known: dict[Incident, Duties] = source.shared("duties of incidents", dict)
+    if new := [case for case in cases if case not in known]:
+        known.update(zip(new, duties_of_all(new, source.day), strict=True))
+    return known
+
+
+def acceptance(case: Incident, duties: Duties) -> dict[str, str]:
+    """Return the fields of the task to accept a reported incident."""
+    if looks_plain(case, duties):
+        url = reverse("settle_incident", args=[case.pk])
+        return {"verb": "事故の報告を確認して終了する", "button": "報告を確認", "step_url": url}
+    return {"verb": "事故の報告を受け付ける", "button": "報告を確認"}
+
+
+def report_task(label: str, law: Law, duties: Duties) -> dict[str, str]:
+    """Return the words of the task to send a report. Its verb names the law where two are reported under."""
+    name = label
+    laws = {deadline.law for deadline in duties.deadlines} | {follow_up.law for follow_up in duties.follow_ups}
+    if duties.guideline_report:
+        laws.add(Law.MY_NUMBER)
+    if laws - {law}:
+        name = f"{label}（{_SHORT_NAMES[law]}）"
+    return {"verb": f"{name}を提出する", "button": "委員会に報告", "duty": name}
+
+
+@register
+class ReportsOwed(TaskSource):
+    """An incident has a task for each report and for the notice, and one for what must be settled before them."""
+
+    code = "incident_clocks"
+    title = "判定・報告・通知が必要な事故"
+    order = 10
+    is_legal = True
+    assumed_days = 0
+    head_action = "view_incident"
+    actions = ("answer_duties", "reopen_incident", "draft_statement")
+    roles = [Role.OFFICE]
+    counted_in = "incident_list"
+    list_url = reverse_lazy("incident_list", query={"todo": TO_REPORT})
+    calendar = Calendar("incidents", "事故の報告", 10)
+    related = ["department__parent"]
+    is_computed = True
+    queryset = may_owe(Incident.objects.all())
+    arose = first_written(Incident)
+    has_further_steps = True
+    kept_with = KEPT_WITH
+
+    def read(self, rows: QuerySet) -> list[Owed]:
+        """An incident whose day of knowing is not exact comes first: more of its time may have run than it seems."""
+        rows = rows.filter(self.shared("incidents to judge", to_judge))
+        cases = list(super().read(rows.annotate(changed_at=last_written(Incident))))
+        duties = shared_duties(self, cases)
+        found = [owed for case in cases if duties[case].open_points for owed in self._owed(case, duties[case])]
+        # The home reads only the first ones, so a duty without a day comes before the reports of later weeks.
+        in_a_week = self.day + timedelta(days=WEEK)
+        return sorted(found, key=lambda owed: (not owed.duties.lacks_the_day, owed.task.day or in_a_week))
+
+    def task(self, row: Owed) -> Task:
+        return row.task
+
+    def dates(self, row: Owed) -> Iterator[Due]:
+        """Yield the deadlines also while it is not yet judged whether the reports are owed."""
+        for deadline in row.deadlines:
+            title = f"{deadline.label}{'' if row.duties.running else '（判定待ち）'}：{row.incident}"
+            yield from self.entry(row.incident, day=deadline.last, title=title, part=f"{deadline.law} {deadline.kind}")
+
+    def _owed(self, case: Incident, duties: Duties) -> Iterator[Owed]:
+        step = _first_step(case, duties)
+        if step:
+            yield self._preliminary(case, duties, step)
+        for deadline in duties.running:
+            words = report_task(deadline.label, deadline.law, duties)
+            details = [f"{COMMISSION}への{deadline.label}"]
+            if not step:
+                details += _unjudged_words(duties)
+            if deadline.kind == StatementKind.PROMPT and needs_review(duties):  # new answers would void the paper
+                words |= {"verb": f"再判定して{words['verb']}", "button": "再判定"}
+            task = self._task(case, f"{deadline.law} {deadline.kind}", details, day=deadline.last, **words)
+            yield Owed(case, duties, task, [deadline])
+        if duties.lacks_guideline_report:
+            words = report_task("漏えい等報告", Law.MY_NUMBER, duties)
+            details = [f"{COMMISSION}への特定個人情報の漏えい等報告"]
+            yield Owed(case, duties, self._task(case, "guideline", details, since=case.filed_on, **words))
+        for follow_up in duties.follow_ups:
+            words = report_task(follow_up.label, follow_up.law, duties)
+            details = [f"{COMMISSION}への{follow_up.label}（{follow_up.words}）"]
+            task = self._task(case, f"{follow_up.law} further", details, since=_changed_on(case), **words)
+            yield Owed(case, duties, task)
+        if duties.notice.is_open:
+            left = duties.notice.groups.gap
+            details = [f"本人への通知{left and f'（{left}）'}"]
+            task = self._task(case, "notice", details, verb="本人に通知する", duty="本人への通知", is_undated=True)
+            yield Owed(case, duties, task)
+
+    def _preliminary(self, case: Incident, duties: Duties, step: dict[str, str]) -> Owed:
+        """It has the day of the next report, and stands for the reports while they are not known to be owed."""
+        since = case.filed_on
+        if needs_review(duties) and not duties.unsettled:
+            since = _changed_on(case)
+        day = min((deadline.last for deadline in duties.awaited), default=None)
+        task = self._task(case, "judgement", _unjudged_words(duties), day=day, since=since, **step)
+        if case.status == IncidentStatus.REPORTED:
+            task = replace(task, key=self.key_of(case, TO_ACCEPT))
+        if duties.running:
+            return Owed(case, duties, task)
+        if day:
+            task = replace(task, duty="報告義務の判定")
+        return Owed(case, duties, task, duties.awaited)
+
+    def _task(self, case: Incident, part: str, details: Sequence[str], **fields: Any) -> Task:
+        detail = "　".join([*department_names(case), *details])
+        return self.line(case, key=f"{self.key_of(case)}:{part}", detail=detail, **fields)
+
+
+def _changed_on(case: Incident) -> date | None:
+    """A new judgement, a further report or a withdrawal is owed only from the change that calls for it."""
+    return latest(case.filed_on, vars(case).get("changed_at"))
+
+
+def _first_step(case: Incident, duties: Duties) -> dict[str, str]:
+    """Return the fields of the task that comes before the reports; nothing if they need not wait."""
+    if case.status == IncidentStatus.REPORTED:
+        return acceptance(case, duties)
+    if duties.lacks_the_day:
+        return {"verb": "発覚日を入力して対応する", "button": "発覚日を入力"}
+    if any(deadline.kind == StatementKind.PROMPT for deadline in duties.running):
+        return {}  # one head that applies is enough, so the others can wait
+    can_go_on = wait_for_facts(duties) and (duties.running or duties.lacks_guideline_report)
+    if (duties.undecided or duties.strays) and not can_go_on:
+        form = "" if case.status == IncidentStatus.CLOSED else judgement_url(case, duties)
+        return {"verb": "報告の要否を判定する", "button": "判定", "step_url": form}
+    return {}
+
+
+def _unjudged_words(duties: Duties) -> list[str]:
+    if not duties.is_known:
+        return [duties.knowing.words]
+    words = []
+    if duties.lacks_the_day:
+        words.append("発覚日が未確定")
+    if duties.strays or len(duties.undecided) > len(duties.unsettled):
+        words.append("報告義務の再判定が必要")
+    if duties.unsettled:
+        words.append("一部の号が未判定" if duties.found else "報告義務が未判定")
+    return words

@@ -1,0 +1,130 @@
+"""Finds the contacts that say that a 速報 or 確報 was made, while no paper here stands for it.
+
+Such a contact settles nothing. It leads the office to `departures.begin_left_report`, and becomes that report's line.
+"""
+
+from collections.abc import Iterator, Sequence
+from datetime import date
+from typing import NamedTuple
+
+from django.db.models import Exists, IntegerField, OuterRef, QuerySet
+from django.db.models.fields.json import KT
+from django.db.models.functions import Cast
+from django.urls import reverse
+
+from common.leaks import Law
+from dispatches import kinds
+from dispatches.forms import ISSUING, LEFT
+from dispatches.models import Dispatch, Status
+from dispatches.services.issues import Particulars
+from dispatches.services.rows import of_draft
+from incidents.audiences.updates import paper_updates
+from incidents.duties.standing import Duties
+from incidents.models import LEAK_REPORTS, Incident, Statement, StatementKind, StatementStatus, Telling
+from incidents.models.tellings import ReportKind
+from incidents.statements.changes import has_left
+
+KINDS: dict[str, StatementKind] = {ReportKind.PROMPT: StatementKind.PROMPT, ReportKind.FINAL: StatementKind.FINAL}
+
+
+class Lead(NamedTuple):
+    """A contact, and the laws under which it would meet a report that is owed. `begun`: the paper that will."""
+
+    contact: Telling
+    laws: Sequence[str]
+    begun: Statement | None
+
+    @property
+    def kind(self) -> StatementKind:
+        return KINDS[self.contact.report_kind]
+
+    @property
+    def label(self) -> str:
+        return f"報告済みの{self.contact.get_report_kind_display()}を登録"
+
+    @property
+    def url(self) -> str:
+        """A contact names no law, so the form asks where there are two."""
+        incident = self.contact.incident_id
+        if self.begun:
+            return reverse("view_incident", args=[incident], query={"paper": self.begun.pk})
+        query = {ISSUING: LEFT, "kind": str(self.kind), "contact": str(self.contact.pk)}
+        if len(self.laws) == 1:
+            query["law"] = self.laws[0]
+        return reverse("draft_statement", args=[incident], query=query)
+
+
+def report_contacts() -> QuerySet[Telling]:
+    """Return the contacts that name a report, without the lines that the sending of a paper has written."""
+    dispatches = Dispatch.objects.filter(kind=Statement.PAPER_KIND, case=OuterRef("incident"))
+    owners = dispatches.alias(line=Cast(KT("options__telling"), IntegerField())).filter(line=OuterRef("pk"))
+    found: QuerySet[Telling] = Telling.objects.in_use().filter(~Exists(owners), report_kind__in=KINDS)
+    return found
+
+
+def owed_laws_of(incident: Incident, duties: Duties, kind: str) -> list[str]:
+    """Return the laws under which a report of this kind is owed. A 確報 does for a 速報 too."""
+    owed: list[tuple[str, str]] = [(deadline.kind, deadline.law) for deadline in duties.running]
+    owed += [(follow_up.kind, follow_up.law) for follow_up in duties.follow_ups]
+    owed += [(update.kind, update.law) for update in paper_updates(incident, duties) if update.law and update.is_task]
+    if duties.lacks_guideline_report:
+        owed.append((StatementKind.PROMPT, Law.MY_NUMBER))
+    return list(dict.fromkeys(str(law) for owed_kind, law in owed if kind in (owed_kind, StatementKind.FINAL)))
+
+
+def leads_of(incident: Incident, duties: Duties) -> Iterator[Lead]:
+    """Yield the oldest first. It takes one query where no contact names a report."""
+    contacts = list(report_contacts().filter(incident=incident))
+    if not contacts:
+        return
+    papers = list(incident.statements.filter(kind__in=LEAK_REPORTS).with_dispatch())
+    owed = {kind: owed_laws_of(incident, duties, kind) for kind in {KINDS[row.report_kind] for row in contacts}}
+    for contact in contacts:
+        kind = KINDS[contact.report_kind]
+        alike = [paper for paper in papers if paper.kind == kind]
+        entered = {paper.law for paper in alike if _covers(paper, contact)}
+        if laws := [law for law in owed[kind] if law not in entered]:
+            begun = next((paper for paper in alike if paper.law in laws and _is_begun(paper)), None)
+            yield Lead(contact, laws, begun)
+
+
+def _covers(paper: Statement, contact: Telling) -> bool:
+    """A contact is no news once a report of its kind has left on its day or later."""
+    return paper.left_on is not None and paper.left_on >= (contact.told_on.start or date.min)
+
+
+def _is_begun(paper: Statement) -> bool:
+    """Return whether it is issued and waits for its day of sending, or is the draft of a report that has left."""
+    return paper.stage == Status.ISSUED or (paper.status == StatementStatus.DRAFT and is_left_report(paper))
+
+
+def contact_for(report: Statement, day: date, *, is_left: bool = False) -> Telling | None:
+    """Return the contact that stands for this sending. Entering a report that `is_left` may correct its day."""
+    names = [name for name, kind in KINDS.items() if kind == report.kind]
+    contacts = list(report_contacts().filter(incident=report.incident_id, report_kind__in=names))
+    for contact in contacts:
+        if (contact.told_on.start or day) <= day <= (contact.told_on.end or day):
+            return contact
+    if not (is_left and contacts):
+        return None
+    earlier = list(report.incident.statements.filter(kind=report.kind, law=report.law).with_dispatch())
+    unentered = [contact for contact in contacts if not any(_covers(paper, contact) for paper in earlier)]
+    return unentered[0] if len(unentered) == 1 else None
+
+
+def is_left_report(report: Statement) -> bool:
+    """Return whether the office has said that it went out before it was entered here."""
+    if report.status == StatementStatus.DRAFT:
+        return has_left(report, of_draft(kinds.get(report.PAPER_KIND), report))
+    return any(has_left(report, dispatch) for dispatch in Dispatch.objects.of(report.PAPER_KIND, report.pk))
+
+
+def departure_options(report: Statement, particulars: Particulars) -> dict[str, object]:
+    """Return what the Dispatch of a report that is entered as having left keeps beyond its issue."""
+    day = particulars.sent_on
+    if report.kind not in LEAK_REPORTS or day is None or day != particulars.paper_day:
+        return {}
+    options: dict[str, object] = {"sent_on": str(day)}
+    if contact := contact_for(report, day, is_left=True):
+        options["telling"] = contact.pk
+    return options

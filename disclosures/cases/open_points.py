@@ -10,8 +10,9 @@ from django.db.models import Case, CharField, Exists, F, IntegerField, OuterRef,
 from django.db.models.functions import Coalesce
 from django.db.models.lookups import GreaterThan
 
-from common.repeated_reads import read_once
+from common.repeated_reads import read_once, remember
 from disclosures.appeals.rules import DECEASED_PARTY, NOT_CLOSED_SINCE, UPHOLDING, corrects, not_carried_out, unserved
+from disclosures.cases import related_rows
 from disclosures.decisions.outcomes import ACCEPTING, SHOWING
 from disclosures.execution.recipients import untold
 from disclosures.execution.remedies import OWED_BY_DEPARTMENT, OWED_BY_OFFICE
@@ -159,6 +160,7 @@ def _first_open_point() -> Case:
     )
 
 
+@cache  # as `_first_open_point`
 def anything_open() -> Q:
     """The requests of which some point is open, also closed ones: a complaint may come afterwards."""
     return reduce(or_, (point.stands() for point in POINTS))
@@ -172,8 +174,21 @@ def _point_flags() -> dict[str, Case]:
 @read_once
 def refusals(case: DisclosureRequest) -> list[str]:
     """Why the request cannot be closed yet, each in words; one statement."""
+    return _refusals(case, POINTS)
+
+
+@read_once
+def shown_refusals(case: DisclosureRequest) -> list[str]:
+    """Return `refusals` for a page. It leaves out the points for whose model the page has found no row."""
+    found = _refusals(case, [point for point in POINTS if not related_rows.has_none(case, point.model)])
+    remember(refusals, found, case)
+    return found
+
+
+def _refusals(case: DisclosureRequest, points: Sequence[OpenPoint]) -> list[str]:
     decided = Exists(Outcome.objects.standing().filter(case=OuterRef("pk")))
     found = DisclosureRequest.objects.filter(pk=case.pk).annotate(is_decided=decided, state=F("status"))
-    row = found.values("is_decided", "state", **_point_flags()).get()
+    flags = {point.code: _point_flags()[point.code] for point in points}
+    row = found.values("is_decided", "state", **flags).get()
     nothing = row["state"] == RequestStatus.OPEN and not row["is_decided"]
-    return [point.refusal for point in POINTS if row[point.code]] + ([_NOTHING_DECIDED] if nothing else [])
+    return [point.refusal for point in points if row[point.code]] + ([_NOTHING_DECIDED] if nothing else [])

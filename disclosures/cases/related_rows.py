@@ -9,7 +9,7 @@ from copy import copy
 from functools import cache
 from typing import Any, TypeVar, cast
 
-from django.db.models import Exists, Model, OuterRef, Prefetch, QuerySet, prefetch_related_objects
+from django.db.models import Exists, ForeignKey, Model, OuterRef, Prefetch, QuerySet, prefetch_related_objects
 
 from common.repeated_reads import read_once, remember
 from disclosures.deadlines.renewals import renewal_count
@@ -119,6 +119,12 @@ def every(case: DisclosureRequest, name: str) -> list[Any]:
     """Revoked rows too."""
     found: list[Any] | None = getattr(case, f"prefetched_{name}", None)
     return _stored(case, name) if found is None else found
+
+
+def has_none(case: DisclosureRequest, model: type[Model]) -> bool:
+    """Whether its rows of that model were prefetched, and there were none."""
+    name = cast(ForeignKey, model._meta.get_field("case")).remote_field.related_name
+    return getattr(case, f"prefetched_{name}", None) == []
 
 
 def standing(case: DisclosureRequest, name: str) -> list[Any]:

@@ -5,7 +5,7 @@ from dataclasses import replace
 from datetime import date, timedelta
 
 from disclosures.appeals.decisions import is_revoked
-from disclosures.cases.open_points import refusals
+from disclosures.cases.open_points import shown_refusals
 from disclosures.cases.services.closing import unfinished
 from disclosures.cases.services.erasing import erasable_from
 from disclosures.cases.steps.codes import StepCode
@@ -97,7 +97,7 @@ def recipients(progress: Progress) -> Iterator[Step]:
         yield Step(
             title,
             done=is_done,
-            optional=progress.is_closed and not refusals(case),
+            optional=progress.is_closed and not shown_refusals(case),
             note="" if is_done else "訂正した情報の提供先を確認します。",
             button=progress.button("提供先を追加" if is_done else "提供先を確認", "list_recipients"),
         )
@@ -127,7 +127,7 @@ def closing(progress: Progress, *, is_next: bool) -> Iterator[Step]:
             yield _erasure(progress, f"保存年限は{case.retention_years}年です。{day_text(first)}から消去できます。")
     elif progress.is_open and not progress.outcomes:
         yield Step("終了", code=StepCode.CLOSE)
-    elif points := [*refusals(case), *unfinished(case, progress.today)]:
+    elif points := [*shown_refusals(case), *unfinished(case, progress.today)]:
         step = Step("終了", code=StepCode.CLOSE, links=_give_up(progress))
         yield replace(step, note=f"{'。'.join(points)}。", links=[*_drafts(progress), *step.links]) if is_next else step
     elif any(one.follows_ruling for one in progress.awaited):
@@ -140,12 +140,14 @@ def closing(progress: Progress, *, is_next: bool) -> Iterator[Step]:
 
 def _give_up(progress: Progress) -> list[Link]:
     has_documents = any(plan.documents or plan.follows_ruling for plan in progress.plans)
-    return progress.links("交付せずに終了", "close_request") if has_documents and not refusals(progress.case) else []
+    return (
+        progress.links("交付せずに終了", "close_request") if has_documents and not shown_refusals(progress.case) else []
+    )
 
 
 def _erasure(progress: Progress, note: str) -> Step:
     is_due = DisclosureRequest.objects.kept_long_enough(progress.today).filter(pk=progress.case.pk).exists()
-    button = progress.button("内容を消去", "erase_request") if is_due and not refusals(progress.case) else None
+    button = progress.button("内容を消去", "erase_request") if is_due and not shown_refusals(progress.case) else None
     return Step("消去", optional=not is_due, note=note, button=button)
 
 

@@ -3,6 +3,7 @@
 from datetime import date
 from typing import NamedTuple
 
+from common.repeated_reads import reading_once
 from disclosures.appeals.decisions import first_told_on, in_force
 from disclosures.cases import related_rows
 from disclosures.models import Application, DisclosureRequest, Document, Method, Outcome
@@ -45,6 +46,7 @@ def parts_key(document: Document) -> int:
     return keyed(document.case.key, "handover", sorted(map(str, parts)), ruling)
 
 
+@reading_once()
 def disclosed_by(outcome: Outcome) -> list[Disclosed]:
     """An execution of an earlier release names no documents, and counts for all those of its decision."""
     case, decision = outcome.case, in_force(outcome)

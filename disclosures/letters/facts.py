@@ -8,6 +8,7 @@ from datetime import date
 
 from common import municipality
 from common.regime import Body, Regime
+from common.repeated_reads import reading_once
 from common.wareki import format_date
 from disclosures.appeals import agents, papers
 from disclosures.appeals.decisions import Decision, documents_of, in_force, parts_after, redecision_appealed
@@ -63,6 +64,7 @@ _HEARING_HEADS = {SpecialBasis.EXCEPTION: "同法第86条第2項第1号", Specia
 _OVERTURNED = dict.fromkeys(("reason", "withheld", "special", "special_reason", "decided_on"), "")
 
 
+@reading_once()
 def facts_of(letter: Letter, person: Mapping[str, str], *, names_pages: bool = True) -> Facts:
     """Every one of PLACES for a letter on the day of its paper; `person`: PERSON of whoever asks."""
     case, holders = letter.case, Holders(letter.case)

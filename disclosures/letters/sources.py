@@ -9,6 +9,7 @@ from difflib import SequenceMatcher
 
 from django.utils import timezone
 
+from common.repeated_reads import reading_once
 from common.wareki import format_date
 from disclosures.appeals import decisions, papers
 from disclosures.cases.holders import is_outside_the_act
@@ -90,6 +91,7 @@ def _known(letter: Letter, words: Words, name: str) -> str:
     return apply_by(letter.case, counted_from(letter, words)) if name == "apply_by" else words[carrying.FACTS][name][1]
 
 
+@reading_once()
 def changes_of(letter: Letter, words: Words) -> list[ChangedFact]:
     """What the request says otherwise than when the draft was made. The caller logs the look before it shows this."""
     if letter.status != LetterStatus.DRAFT:

@@ -7,7 +7,7 @@ from django.db.models import Model
 from django.utils import timezone
 
 from common.regime import Regime
-from common.repeated_reads import read_once
+from common.repeated_reads import read_once, reading_once
 from common.wareki import format_date
 from disclosures.appeals import bundles, notices
 from disclosures.appeals import rules as appeal_rules
@@ -100,12 +100,14 @@ class Subject:
         return is_same and all(getattr(letter, f"{name}_id") == (row and row.pk) for name, row in self.rows.items())
 
 
+@reading_once()
 def subjects_of(case: DisclosureRequest, *, with_own: bool = True) -> list[Subject]:
     """What one can write about a request as it stands, in the order of its course; once for each 実施機関."""
     found = [*course_subjects(case), *_by_writer(case, _own() if with_own else [])]
     return [one for one in found if not _is_superseded(case, one)]
 
 
+@reading_once()
 def course_subjects(case: DisclosureRequest) -> list[Subject]:
     """Those that are steps of the request, also where they were superseded since."""
     return _by_writer(case, [*_on_the_way(case), *_decided(case), *_complaints(case), *_corrected(case)])

@@ -7,6 +7,7 @@ from typing import NamedTuple
 from django.core.exceptions import ValidationError
 from django.db import transaction
 
+from common.repeated_reads import reading_once
 from common.wareki import format_date
 from disclosures.appeals.decisions import in_force
 from disclosures.appeals.stays import last_day_to_apply
@@ -97,6 +98,7 @@ def _give_up(case: DisclosureRequest, reason: str, actor: Actor) -> None:
         write(Handover(case=case), actor, "close_request", values, {"reason": reason})
 
 
+@reading_once()
 def unfinished(case: DisclosureRequest, on: date) -> list[str]:
     """What only the days tell: a disclosure that the person may still ask for, and letters that never went out."""
     begun = (some for some in told_disclosures(case) if not all(one.is_left for one in some))

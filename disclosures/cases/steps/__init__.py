@@ -4,6 +4,7 @@ from collections.abc import Collection
 from dataclasses import replace
 from datetime import date
 
+from common.repeated_reads import reading_once
 from disclosures.appeals import steps as appeals
 from disclosures.cases.steps import afterwards, handling, handover
 from disclosures.cases.steps.codes import StepCode
@@ -16,6 +17,7 @@ from disclosures.requesters.steps import own_wish
 from web.steps import Step, awaited
 
 
+@reading_once()
 def steps_of(case: DisclosureRequest, may: Collection[str], today: date, *, compares: bool = True) -> list[Step]:
     """In the order of the work; `may`: the actions that the reader has on this request. No step quotes sealed text."""
     progress = Progress(case, may, today, compares)

@@ -9,6 +9,7 @@ from django.core.exceptions import ValidationError
 from django.db import transaction
 from django.db.models import Q
 
+from common.repeated_reads import reading_once
 from common.wareki import format_date
 from disclosures.appeals.decisions import in_force
 from disclosures.appeals.rules import check_full_grant
@@ -160,6 +161,7 @@ def decide_request(
     return record(Outcome(case=case), values, scope, documents, reason, on, actor, "decide_request")
 
 
+@reading_once()
 def check_decision(
     case: DisclosureRequest,
     kind: OutcomeKind,

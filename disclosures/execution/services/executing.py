@@ -8,6 +8,7 @@ from django.core.exceptions import ValidationError
 from django.db import transaction
 from django.db.models import Q
 
+from common.repeated_reads import reading_once
 from common.wareki import format_date
 from disclosures.appeals.decisions import Decision, first_told_on, in_force
 from disclosures.appeals.effect import why_ineffective
@@ -206,6 +207,7 @@ def _check_contest(outcome: Outcome, despite_appeal: bool | None) -> None:
         raise ValidationError({"despite_appeal": f"{CONTESTED}実施するときは、チェックを入れてください。"})
 
 
+@reading_once()
 def _check_decision(outcome: Outcome, executed_on: date, on: date) -> None:
     _check_requester(outcome, executed_on)
     if stay := next((one for one in stays_of(outcome) if one.holds_on(executed_on)), None):

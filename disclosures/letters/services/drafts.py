@@ -5,6 +5,7 @@ from datetime import date
 
 from django.db import transaction
 
+from common.repeated_reads import reading_once
 from common.wareki import format_date
 from disclosures.appeals import papers
 from disclosures.cases import related_rows
@@ -265,6 +266,7 @@ def open_offer(words: Words, since: date, day: date) -> None:
             section["text"] = offer.opening_on(section["text"], since, day)
 
 
+@reading_once()
 def compose(letter: Letter, person: Mapping[str, str]) -> Words:
     """Choose the layout of an unsaved letter, and give its words as the request has them now."""
     refuse_barred(letter.case, letter.kind)

@@ -5,6 +5,7 @@ from datetime import date
 from django.core.exceptions import ValidationError
 from django.db import transaction
 
+from common.repeated_reads import reading_once
 from common.wareki import format_date
 from disclosures.appeals import bundles
 from disclosures.appeals.decisions import is_revoked
@@ -132,6 +133,7 @@ def _decide_first(row: Letter, given: Particulars, on: date, actor: Actor) -> No
         decide_with(row, day, on, actor, follows_approval=needs_approval)
 
 
+@reading_once()
 def _require_fit(row: Letter, on: date) -> None:
     require_day(row.case, "書類の日付", row.paper_day, on)
     words = words_of(row)

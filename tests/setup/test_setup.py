@@ -13,6 +13,8 @@ from pathlib import Path
 import pytest
 from django.conf import settings
 
+from tests.setup.test_ci import script
+
 # The scripts know no database: once is enough.
 pytestmark = pytest.mark.only_on("sqlite")
 
@@ -144,6 +146,23 @@ def test_without_root_it_says_the_one_command_to_ask_for_and_stops(project):
         " apt-get -qq install --no-install-recommends -y no-such-package'"
     )
     assert not (project / "var/venv").exists()
+
+
+@pytest.mark.parametrize("status", [0, 100])
+def test_what_builds_the_environment_comes_first_and_a_failure_beside_pip_counts(ready, tmp_path, monkeypatch, status):
+    need(ready, f"no-such-font {tmp_path}/no-such-font")
+    need(ready, f"ldap-build: no-such-compiler {tmp_path}/no-such-compiler")
+    (ready / "requirements.txt").write_text("# another list\n")
+    install = f"for name; do :; done; echo $name >>{tmp_path}/calls; touch {tmp_path}/$name"
+    script(tmp_path / "bin/apt-get", f"{install}; [ $name != no-such-font ] || exit {status}")
+    script(tmp_path / "bin/sudo", '[ "$1" = -n ] || exec "$@"')
+    monkeypatch.setenv("PATH", f"{tmp_path}/bin:{os.environ['PATH']}")
+
+    done = run(ready)
+
+    assert (done.returncode, "入れられませんでした" in done.stderr) == (int(bool(status)), bool(status))
+    assert (tmp_path / "calls").read_text().split() == ["update", "no-such-compiler", "update", "no-such-font"]
+    assert run(ready, "--check").returncode == 0
 
 
 def test_a_part_with_a_path_is_missing_when_nothing_lies_there(project):

@@ -3,13 +3,14 @@
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field
 from datetime import timedelta
+from functools import cache
 
 from django.apps import apps
 from django.db.models import Model, Q
 from django.utils import timezone
 
 from common import fiscal_year
-from history.memo import Memo
+from history.memo import Memo, _with_rows
 from organization.models import User, Ward
 from records.states import UNDECIDED
 from web.tasks import queries
@@ -167,13 +168,19 @@ def state_of(row):
     return getattr(row, column.name) if column else ""
 
 
+@cache
+def _open(label):
+    model, declared = apps.get_model(label), STATES[label]
+    rows = model._default_manager.filter(declared.only).distinct()
+    column = state_field(model)
+    return rows.exclude(**{f"{column.name}__in": declared.ends.split()}) if column else rows
+
+
 def open_rows(labels=STATES):
-    """Of these models."""
-    for label in labels:
-        model, declared = apps.get_model(label), STATES[label]
-        rows = model._default_manager.filter(declared.only).distinct()
-        column = state_field(model)
-        yield from rows.exclude(**{f"{column.name}__in": declared.ends.split()}) if column else rows
+    """Of these models. Most have none, which one query tells."""
+    probes = [_open(label) for label in labels]
+    with_rows = _with_rows(probes)
+    return [row for probe in probes if probe in with_rows for row in probe.all()]
 
 
 def _rows_of(item):
@@ -238,7 +245,7 @@ _LABELS = {}
 
 def ownerless(labels=STATES):
     """The open rows of these models that are on nobody's home. For the state machines."""
-    rows = list(open_rows(labels))
+    rows = open_rows(labels)
     kept, Memo.get = Memo.get, lambda memo, key, compute, trail=None: compute()  # a rollback repeats the trail's keys
     try:
         # Asking every source for every user after each step would take most of a machine's time.

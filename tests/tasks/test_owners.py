@@ -117,8 +117,10 @@ class Check:
         self.seen = set()
 
     def __call__(self, station, w):
-        rows = list(ownership.open_rows())
-        held = ownership.holders_of(rows)
+        rows = ownership.open_rows()
+        # Whoever has held a row in the same state before is asked first.
+        held = ownership.holders_of([row for row in rows if name_of(row) in self.seen], only_known=True)
+        held |= ownership.holders_of([row for row in rows if row not in held])
         faults = [f"nobody has {name_of(row)}" for row in rows if row not in held]
         new = {name_of(row): row for row in held if name_of(row) not in self.seen}
         self.seen |= {name_of(row) for row in rows}

@@ -48,7 +48,7 @@ from tests.visiting import Visitor, words_of
 from tests.wards import shared
 from tests.writes import refused, rolled_back
 
-pytestmark = [pytest.mark.django_db, pytest.mark.both_engines, pytest.mark.quick]
+pytestmark = [pytest.mark.django_db, pytest.mark.postgresql_sweep, pytest.mark.quick]
 BEGAN, DAY = date(2023, 4, 1), timedelta(days=1)
 TODAY = timezone.localdate()
 FEBRUARY, MARCH, APRIL, MAY = (TODAY + days * DAY for days in (30, 60, 90, 120))
@@ -210,6 +210,7 @@ def test_after_two_changes_in_either_order_the_last_version_has_both(ward, code)
 
 
 @pytest.mark.parametrize("code", ["activity", "file", "linkage"])
+@pytest.mark.both_engines
 def test_the_later_version_keeps_what_it_changed_is_not_rewritten_and_returns_with_the_undo(ward, code):
     row, other = entry(ward, code), second_field(code)
     april = change(ward, row, APRIL, **{other: "四月の内容"})
@@ -354,6 +355,7 @@ def test_a_contract_that_is_left_before_its_activity_is_a_task(ward):
 
 
 @pytest.mark.parametrize("code", ["activity", "file", "linkage", "provision"])
+@pytest.mark.both_engines
 def test_the_days_of_a_change_and_of_an_end_move_within_their_neighbours(ward, code):
     row = entry(ward, code)
     march = change(ward, row, MARCH, purpose="三月の目的")
@@ -366,6 +368,7 @@ def test_the_days_of_a_change_and_of_an_end_move_within_their_neighbours(ward, c
     assert [on(day, row) for day in (FEBRUARY - DAY, FEBRUARY, APRIL - DAY, APRIL)] == [row, march, march, None]
 
 
+@pytest.mark.both_engines
 def test_a_merged_sheet_moves_with_what_it_superseded(ward):
     record = in_force(ward, LINKAGE)
     change(ward, record, APRIL, provided_items="四月の項目")
@@ -435,6 +438,7 @@ def test_an_end_that_was_reported_is_called_off_and_no_certificate_is_asked_for(
         plans.undo_plan_change(PlanChange.objects.get(), reason=WHY, actor=ward.office)
 
 
+@pytest.mark.both_engines
 def test_an_entry_has_one_waiting_request_at_a_time(ward):
     end(ward, ward.version, FEBRUARY)
     asked = plans.submit_plan_change(plan_of(ward.version, FEBRUARY), on=None, reason=WHY, actor=ward.clerk)
@@ -542,6 +546,7 @@ def test_a_first_day_that_moves_is_the_same_in_the_later_versions(ward):
 
 
 @pytest.mark.parametrize("code", ["activity", "linkage"])
+@pytest.mark.both_engines
 def test_a_superseded_version_leaves_no_gap_in_the_numbers(ward, code):
     row = entry(ward, code)
     change(ward, row, APRIL, responsible="四月の課長")
@@ -551,6 +556,7 @@ def test_a_superseded_version_leaves_no_gap_in_the_numbers(ward, code):
     assert [one.name[:3] for one in chapters if not one.period] == ["変更案"]
 
 
+@pytest.mark.both_engines
 def test_a_start_is_called_off_with_its_file_and_its_contract(ward):
     rows, clerk = coming_activity(ward), Visitor(ward.clerk)
     send(clerk, press(clerk, clerk.open(timeline_of(rows[0]).url(rows[0])), "開始しないことになった"), reason=WHY)

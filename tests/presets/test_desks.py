@@ -32,8 +32,23 @@ def routes_posted(course, monkeypatch, today):
     return {route for route, *_ in inspector.shapes}
 
 
-def test_the_desk_of_a_request_and_its_appeal_records_only_what_its_buttons_say(monkeypatch):
+MAIN_REQUEST_ROUTES = (
+    f"{requests.SHOWN} execute_disclosure pay_fee close_request erase_request",
+    f"{requests.HEARD} rule_appeal:ruling=upheld redecide_appeal execute_disclosure",
+    f"{requests.ISSUED} record_sending",
+)
+
+
+@pytest.mark.parametrize(
+    "routes",
+    [
+        pytest.param(MAIN_REQUEST_ROUTES, id="main routes"),
+        pytest.param(requests.RequestCourse.ROUTES, id="all routes", marks=pytest.mark.sweep),
+    ],
+)
+def test_the_desk_of_a_request_and_its_appeal_records_only_what_its_buttons_say(monkeypatch, routes):
     course = requests.RequestCourse(requests._ward())
+    course.ROUTES = routes
     posted = routes_posted(course, monkeypatch, lambda: course.memory.today)
     assert {"execute_disclosure", "issue_letter", "record_death", "report_appeal", "withdraw_appeal"} <= posted
 

@@ -21,6 +21,7 @@ from django.utils import timezone
 from lxml import html
 
 from printing.prose.filling import TO_FILL
+from tests.upgrade.printed import text_of
 
 OFFICE, DEPARTMENT = ("kokai-tanto", "kokai-kacho"), ("shuno-tanto", "shuno-kacho")
 ADMINISTRATOR = "kanri"
@@ -41,6 +42,9 @@ ENDS = {
     "notified_before_execution": ("disclosures.DisclosureRequest", OFFICE, {"closed"}),
     "issued_and_unsent": ("disclosures.DisclosureRequest", OFFICE, {"closed"}),
     "visited_before_its_cause": ("incidents.Incident", OFFICE, {"closed"}),
+    "drafted_change_within_period": ("records.Proposal", (*DEPARTMENT, OFFICE[0]), {"notified"}),
+    "approved_final_report": ("incidents.Statement", OFFICE[:1], {"issued"}),  # no head, so no second approval
+    "drafted_release": ("incidents.Statement", OFFICE, {"issued"}),
 }
 DAYS_AHEAD = 90
 OUTSIDE = Path(__file__).parents[1] / "files" / "outside"
@@ -150,6 +154,96 @@ def public_workbook(rows):
     return sha256(response.getvalue()).hexdigest() == sheet.file.digest
 
 
+def periods(rows):
+    """Reads the first and the last day that each version of the contract prints."""
+    versions = rows.get().outsourcing.versions.order_by("pk")
+    return [[str(version.period_from.start), str(version.period_to.end)] for version in versions]
+
+
+def talk(rows):
+    """Reads the status, each comment with its reply, and whether the department's page shows the first comment."""
+    filing = rows.get()
+    remarks = list(filing.comments.order_by("pk").values_list("text", "reply"))
+    client, _ = signed_in(DEPARTMENT[0])
+    route = "view_proposal" if filing._meta.label == "records.Proposal" else "submit_activity"
+    page = client.get(reverse(route, args=[filing.pk]), follow=True)
+    return [filing.status, *remarks, remarks[0][0] in page.text]
+
+
+def reason_of_return(rows):
+    """Reads the status, and whether the trail's reason of the return still quotes both comments."""
+    proposal = rows.get()
+    reason = proposal.history.get(action="return_proposal").history_change_reason
+    return [proposal.status, COMMENT in reason, ANSWERED_COMMENT in reason]
+
+
+def saved_input(rows):
+    """Opens the editor's address as the clerk, sends the form that holds the input, and reads the 記録票's purpose."""
+    from records.sheets.kinds import kind_of
+
+    (record,) = rows.get().records()
+    client, _ = signed_in(DEPARTMENT[0])
+    response = client.get(reverse("edit_record", args=[kind_of(record), record.pk]), follow=True)
+    for form in html.fromstring(response.text).xpath("//form[.//textarea[contains(., $text)]]", text=UNSAVED):
+        client.post(urljoin(response.request["PATH_INFO"], form.action), values_of(form, {}))
+    return rows.get().records()[0].purpose
+
+
+def offered_input(rows):
+    """Reads whether the script of the editor's address is offered the input, and the purpose that is stored."""
+    draft = rows.get()
+    client, _ = signed_in(DEPARTMENT[0])
+    address = reverse("edit_activity", args=[draft.pk])
+    kept = client.get(reverse("form_buffer"), {"form": f"{address}#0"}).json()["kept"]
+    return [[UNSAVED in one["typed"] for one in kept], draft.purpose]
+
+
+def contacts(rows):
+    """Reads the means of each contact with the persons, and whether it counts as the notice."""
+    return [(one.means, bool(one.reach)) for one in rows.get().tellings.filter(audience="persons")]
+
+
+def printed_sheet(record):
+    from printing import sheets
+    from records.sheets.kinds import kind_of
+
+    return text_of(sheets.get(f"{kind_of(record).code}-record"), record, timezone.localdate())
+
+
+def drafted_period(proposal):
+    (record,) = proposal.records()
+    return [record.period_from.text, record.period_to.text]
+
+
+def sections(statement):
+    return [[one.heading, one.text] for one in statement.sections.filter(is_removed=False)]
+
+
+def approved_paper(statement):
+    from incidents.statements.sheets import code_of
+    from printing import sheets
+
+    dispatch = apps.get_model("dispatches.Dispatch").objects.of(statement.PAPER_KIND, statement.pk).get()
+    return {
+        "approval": [dispatch.approval, str(dispatch.approved_on), dispatch.approved_by],
+        "sections": sections(statement),
+        "printed": text_of(sheets.get(code_of(statement)), statement, timezone.localdate()).removeprefix("下書き"),
+    }
+
+
+# What the release itself read of a case is recorded, and must be read again before and after the case's end.
+WORDS = {
+    "accepted_change_within_period": printed_sheet,
+    "drafted_change_within_period": drafted_period,
+    "approved_final_report": approved_paper,
+    "drafted_release": sections,
+}
+REDRAFTED = {"drafted_release"}  # nobody has approved it, so on its way out it may take the day's facts
+COMMENT = "対象者を具体的に書いてください。（見本）"
+ANSWERED_COMMENT = "電話番号は必要ですか。（見本）"
+REPLY = "連絡に使うため必要です。（見本）"
+UNSAVED = "入力の途中の目的（見本）"
+TALK = ["draft", (COMMENT, ""), (ANSWERED_COMMENT, REPLY), True]
 BOTH_CHANGES = [True, "先に変わる目的（見本）", "収納管理課長（見本）"]
 # What waits for a day or for somebody outside. By the case's name: its model, what is read of it, and the answer.
 WAITING = {
@@ -181,6 +275,17 @@ WAITING = {
     ),
     "held_upload": ("councils.MeetingPaper", gate_decision, [True, ""]),
     "published_workbook": ("assessments.Assessment", public_workbook, True),
+    "accepted_change_within_period": (
+        "records.OutsourcingVersion",
+        periods,
+        [["2026-04-01", "2027-03-31"], ["2026-12-01", "2027-03-31"]],
+    ),
+    "returned_record": ("records.Proposal", talk, TALK),
+    "returned_activity": ("registry.ActivityVersion", talk, TALK),
+    "accepted_after_return": ("records.Proposal", reason_of_return, ["notified", True, True]),
+    "unsaved_record": ("records.Proposal", saved_input, UNSAVED),
+    "unsaved_activity": ("registry.ActivityVersion", offered_input, [[True], "保存済みの目的（見本）"]),
+    "incident_with_apology": ("incidents.Incident", contacts, [("phone", False)]),
 }
 # By version and case, where a release stored something else. 0.6.0 passed a subcontractor on to the next company.
 STORED_OTHERWISE = {
@@ -343,6 +448,14 @@ def finish(name, key):
     raise Stranded("\n".join(log))
 
 
+def compare_words(name, recorded):
+    """Raises Stranded unless the case reads as the release recorded it."""
+    model = (ENDS | WAITING)[name][0]
+    found = WORDS[name](apps.get_model(model).objects.get(pk=recorded["keys"][name]))
+    if found != recorded["words"][name]:
+        raise Stranded(f"{found} in place of {recorded['words'][name]}")
+
+
 @contextmanager
 def day_of_backup(recorded):
     """The clock goes on from the moment at which the cases were recorded."""
@@ -359,10 +472,14 @@ def stranded(recorded, version):
     with day_of_backup(recorded):
         for name, key in recorded["keys"].items():
             try:
+                if name in WORDS:
+                    compare_words(name, recorded)
                 if name in WAITING:
                     look_at(name, key, version)
                 else:
                     finish(name, key)
+                    if name in WORDS.keys() - REDRAFTED:
+                        compare_words(name, recorded)
             except Stranded as pages:
                 found[name] = str(pages)
     return found

@@ -5,9 +5,17 @@ import json
 import django
 
 
+def text_of(sheet, row, today):
+    from django.utils.html import strip_tags
+
+    from printing import sheets
+
+    fragment = sheets.render_fragment(sheet, sheet.values(row), sheets.layout_for(sheet, row, today=today))
+    return "".join(strip_tags(fragment).split())
+
+
 def texts():
     from django.utils import timezone
-    from django.utils.html import strip_tags
 
     from printing import sheets
 
@@ -17,8 +25,7 @@ def texts():
         if sheet.complete:
             sheet.complete(rows, today)
         for row in rows:
-            fragment = sheets.render_fragment(sheet, sheet.values(row), sheets.layout_for(sheet, row, today=today))
-            found[f"{sheet.code} {row.pk}"] = "".join(strip_tags(fragment).split())
+            found[f"{sheet.code} {row.pk}"] = text_of(sheet, row, today)
     return found
 
 

@@ -1,4 +1,4 @@
-"""What `keep` adds to the demo ward before the backup: the demo's samples, and issued papers of each kind."""
+"""What `keep` adds to the small ward before the backup: the demo's samples, and issued papers of each kind."""
 
 import uuid
 
@@ -8,10 +8,10 @@ from audits.services.papers import draft_audit_paper, edit_audit_paper, issue_au
 from common import fiscal_year
 from dispatches.models import Mode
 from history.writing import SYSTEM
-from home.demo import loading
 from printing.prose.filling import TO_FILL
 from tests.dispatches import desk
 from tests.upgrade import issue_and_appeal as papers
+from tests.upgrade import small_ward
 from tests.upgrade.issue_and_appeal import TODAY
 
 
@@ -24,8 +24,7 @@ def issue_audit_report():
 
 
 def add_samples():
-    loading.load_samples("nerima", TODAY)
-    loading.finish.call("nerima", TODAY.isoformat())  # issues last year's report, with its approval
+    small_ward.load_samples()
     desk.choose(Mode.NONE)  # the tests' helpers issue without an approval
     for step in [*(step for step in papers.STEPS if step != papers.issue_reports), issue_audit_report]:
         with transaction.atomic():

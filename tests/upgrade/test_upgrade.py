@@ -17,8 +17,6 @@ from tests.elsewhere import DATABASE, address_of, another_machine, manage
 from tests.upgrade.contents import Table
 from tests.upgrade.restoring import contents_file, losses
 
-pytestmark = pytest.mark.usefixtures("true_clock")  # a backup of this morning would lie ahead of the tests' clock
-
 HERE = Path(__file__).parent
 PAPERS = "b92490c0-papers-sqlite.tar.gz.age"
 KEPT_PAPERS = "1f4fe232-papers-sqlite.tar.gz.age"

@@ -3,11 +3,14 @@
 import json
 import re
 import uuid
-from datetime import time, timedelta
+from datetime import date, time, timedelta
+from functools import partial
 from io import BytesIO
 
 from django.db import transaction
+from django.urls import reverse
 from django.utils import timezone
+from lxml import html
 from openpyxl import Workbook
 
 from assessments.services.public_entries import show_assessment
@@ -28,21 +31,25 @@ from disclosures.models import LetterKind, OutcomeKind, Ruling
 from dispatches.models import Way
 from dispatches.services.approvals import approve_dispatch, return_dispatch, submit_paper
 from dispatches.services.issues import Particulars
+from file_register.interview.cells import AnswerSheet
+from file_register.interview.comment_services import reply_to_comment, return_filing
 from files.forms import Upload
 from files.gate.services import WORKER_SECONDS, inspect_file
 from history.writing import SYSTEM
 from incidents.cases.services.measures import edit_measures
 from incidents.cases.services.reporting import close_incident
 from incidents.duties.services.tellings import edit_tellings
-from incidents.models import Publication
-from incidents.publication.services.publishing import decide_publication, publish_incident
-from incidents.statements.services import draft_statement
+from incidents.models import Incident, Publication
+from incidents.publication.services.publishing import decide_publication, publish_incident, word_incident
+from incidents.statements.completeness import OPEN_KEYS
+from incidents.statements.services import Words, draft_statement, edit_statement, issue_statement
 from organization.models import User
 from organization.paper_approvals import PaperApproval
 from printing.prose.filling import TO_FILL
 from records.contracts.services.partners import create_partner
 from records.contracts.services.successions import succeed_partner
 from records.contracts.services.supervision import add_supervision
+from records.filings import services as filings
 from records.interview.script import pages_of
 from records.interview.services import answer_questions, start_interview
 from records.planning.procedures import Plan
@@ -51,7 +58,7 @@ from records.proposals.services.settling import accept_proposal
 from records.proposals.services.steps import approve_proposal, request_approval, return_proposal, submit_proposal
 from records.register.services.amending import revise_record
 from records.register.services.record_ends import end_record
-from records.review.commenting import places_of
+from records.review.commenting import as_reason, places_of
 from records.review.services.comments import comment_on_proposal
 from records.sheets.kinds import LINKAGE, OUTSOURCING
 from records.states import Route
@@ -78,7 +85,8 @@ from tests.records import factories as records
 from tests.records.factories import LINKAGE_VALUES
 from tests.registry.factories import VALUES
 from tests.registry.test_plans import plan_of
-from tests.upgrade.finishing import DAYS_AHEAD, OUTSIDE
+from tests.upgrade import finishing
+from tests.upgrade.finishing import ANSWERED_COMMENT, COMMENT, DAYS_AHEAD, OUTSIDE, REPLY, UNSAVED
 from web.tasks import reminders
 
 TODAY = timezone.localdate()
@@ -143,10 +151,13 @@ def interview_halfway():
     return proposal
 
 
-def submitted_activity():
-    clerk, values = user("shuno-tanto"), VALUES | {"name": "納付の相談に関する業務（見本）", "responsible": "収納課長"}
-    draft = create_activity(department=department(), values=values, token=uuid.uuid4(), actor=clerk)
-    return submit_activity(draft, actor=clerk)
+def drafted_activity(name, **values):
+    values = VALUES | {"name": name, "responsible": "収納課長"} | values
+    return create_activity(department=department(), values=values, token=uuid.uuid4(), actor=user("shuno-tanto"))
+
+
+def submitted_activity(name="納付の相談に関する業務（見本）"):
+    return submit_activity(drafted_activity(name), actor=user("shuno-tanto"))
 
 
 def incident(title, figures, values=None, **replies):
@@ -308,7 +319,7 @@ def changed_activity(version, day, **values):
     return register_activity(submit_activity(draft, actor=SYSTEM), on=day, actor=SYSTEM)
 
 
-def changed_contract(record, day, **values):
+def drafted_contract_change(record, day, **values):
     proposal = revise_record(
         record,
         title="外部委託の変更（見本）",
@@ -318,7 +329,11 @@ def changed_contract(record, day, **values):
         actor=user("shuno-tanto"),
     )
     records.edited(records.the_record(proposal), **values)
-    return accepted(proposal)
+    return proposal
+
+
+def changed_contract(record, day, **values):
+    return accepted(drafted_contract_change(record, day, **values))
 
 
 def partner(name):
@@ -452,20 +467,154 @@ def visited_before_its_cause():
     return edited(case, "1名分", cause="封入時の照合が不十分であったため（見本）", actor=user("kokai-tanto"))
 
 
-def returned_with_comment():
-    officer = user("kokai-tanto")
+def drafted_linkage(partner_name):
     proposal = create_proposal(
-        title="還付の電算結合（見本）", department=department(), token=uuid.uuid4(), actor=SYSTEM
+        title=f"{partner_name}との電算結合（見本）", department=department(), token=uuid.uuid4(), actor=SYSTEM
     )
     (record,) = add_records(proposal, kind=LINKAGE, activities=[], token=uuid.uuid4(), actor=SYSTEM)
-    records.edited(record, **LINKAGE_VALUES | {"linked_on": SOON, "partner_name": "見本農業協同組合"})
-    proposal = request_approval(proposal, actor=user("shuno-tanto"))
+    values = {"linked_on": SOON, "partner_name": partner_name, "provided_items": "氏名、住所、電話番号"}
+    records.edited(record, **LINKAGE_VALUES | values)
+    return proposal
+
+
+def returned_record(partner_name="見本農業協同組合"):
+    """The reason is filled with the comments, as the page does it. One of the two has a reply."""
+    officer = user("kokai-tanto")
+    proposal = request_approval(drafted_linkage(partner_name), actor=user("shuno-tanto"))
     proposal = approve_proposal(proposal, actor=user("shuno-kacho"), on=TODAY)
     record = records.the_record(proposal)
-    places = [place for place in places_of(record) if place.name == "purpose"]
-    texts = {"purpose": "何を還付するのかを書いてください。（見本）"}
+    texts = {"purpose": COMMENT, "provided_items": ANSWERED_COMMENT}
+    places = [place for place in places_of(record) if place.name in texts]
     comment_on_proposal(proposal, part=record, places=places, texts=texts, actor=officer)
-    return return_proposal(proposal, reason="コメントを確認してください。（見本）", actor=officer)
+    proposal = return_proposal(proposal, reason=as_reason(proposal.comments.all()), actor=officer)
+    comment = proposal.comments.get(text=ANSWERED_COMMENT)
+    filings.reply_to_comment(proposal, comment=comment.pk, reply=REPLY, actor=user("shuno-tanto"))
+    return proposal
+
+
+def accepted_after_return():
+    """Other departments can open its entry, whose trail holds the comments and the returned wording."""
+    proposal = returned_record("見本労働金庫")
+    records.edited(records.the_record(proposal), purpose="滞納者の預金をオンラインで照会する。（見本）")
+    return accepted(proposal).proposal
+
+
+def returned_activity():
+    version = submitted_activity("納付の猶予に関する業務（見本）")
+    lines = {line.key: line for line in AnswerSheet(version).lines}
+    comments = [(lines["purpose"], COMMENT), (lines["items"], ANSWERED_COMMENT)]
+    version = return_filing(version, reason="", comments=comments, actor=user("kokai-tanto"))
+    reply_to_comment(version, cell="items", reply=REPLY, actor=user("shuno-tanto"))
+    return version
+
+
+def editor_form(client, address):
+    (form,) = html.fromstring(client.get(address).text).xpath("//form[.//*[@name='purpose']]")
+    return form
+
+
+def unsaved_record():
+    """The editor has sent its whole form to the autosave."""
+    proposal = drafted_linkage("見本信用組合")
+    arguments = [LINKAGE, records.the_record(proposal).pk]
+    client, _ = finishing.signed_in("shuno-tanto")
+    form = editor_form(client, reverse("edit_record", args=arguments))
+    typed = finishing.values_of(form, {}) | {"purpose": UNSAVED}
+    assert client.post(reverse("autosave_record", args=arguments), typed).status_code == 200
+    client.logout()
+    return proposal
+
+
+def unsaved_activity():
+    """The typed box is kept in the shape that static/js/buffer.js gives it."""
+    draft = drafted_activity("納付の委託に関する業務（見本）", purpose="保存済みの目的（見本）")
+    address = reverse("edit_activity", args=[draft.pk])
+    client, _ = finishing.signed_in("shuno-tanto")
+    hidden = editor_form(client, address).xpath(".//input[@type='hidden']")
+    base = [[field.name, field.value or ""] for field in hidden if not field.name.endswith("token")]
+    as_json = partial(json.dumps, ensure_ascii=False, separators=(",", ":"))
+    typed = as_json({"base": as_json(base), "fields": [{"key": "purpose=#1", "label": "業務の目的", "value": UNSAVED}]})
+    buffer = reverse("form_buffer", query={"form": f"{address}#0"})
+    assert client.post(buffer, {"buffered_as": "1", "typed": typed}).status_code == 204
+    client.logout()
+    return draft
+
+
+def contract_of_this_year(name):
+    period = {"continues_from": "", "period_from": "令和8年4月1日", "period_to": "令和9年3月31日"}
+    return record_in_force(OUTSOURCING, partner=partner(name), partner_name=name, **period, **records.CONFIRMED)
+
+
+def accepted_change_within_period():
+    record = contract_of_this_year("見本コールセンター株式会社")
+    return changed_contract(record, date(2026, 12, 1), items="住所、氏名、生年月日、電話番号")
+
+
+def drafted_change_within_period():
+    record = contract_of_this_year("見本収納代行株式会社")
+    return drafted_contract_change(record, date(2027, 2, 1), items="住所、氏名、生年月日、電話番号")
+
+
+APOLOGIZED = "口座振替の通知の誤送付（見本）"
+
+
+def completed_statement(kind, law="", number=None):
+    """Its words are those that were composed. Only what the paper cannot leave without is typed, or left open."""
+    officer = user("kokai-tanto")
+    case = Incident.objects.get(title=APOLOGIZED)
+    row = draft_statement(case, kind=kind, law=law, paper_day=TODAY, token=uuid.uuid4(), actor=officer)
+    words = {}
+    follow_ups = {}
+    for section in row.sections.all():
+        words[section.key] = Words(section.heading, section.text.replace(TO_FILL, "見本"))
+        if kind == "leak-report-final" and section.key in OPEN_KEYS and not section.text:
+            follow_ups[section.key] = TODAY + timedelta(days=30)
+    head = {"title": row.title, "issuer": row.issuer, "paper_day": TODAY, "number": number}
+    return edit_statement(row, **head, words=words, follow_ups=follow_ups, lock=row.lock, actor=officer)
+
+
+def approved_statement(kind, number):
+    row = completed_statement(kind, "act", number)
+    dispatch = submit_paper(row.PAPER_KIND, row, on=TODAY, actor=user("kokai-tanto"))
+    approve_dispatch(dispatch, on=TODAY, actor=user("kokai-kacho"))
+    row.refresh_from_db()
+    return row
+
+
+def incident_with_apology():
+    """The call is no notice, and no measure is entered. The cause and the count change after the 速報.
+
+    The next two cases are papers of this incident.
+    """
+    officer = user("kokai-tanto")
+    facts = {
+        "has_private_note": True,  # as the page stores a report; the factory's default is that of an early release
+        "contact": "練馬区　区民部　収納課",
+        "telephone": "03-0000-0000（見本）",
+        "data_items": "氏名、住所、口座番号",
+        "has_my_number": False,
+        "recovery": "part",
+        "recovery_note": "残りは1月23日に訪問して回収",
+        "finder": "通知を受け取った区民（見本）",
+        "media": "紙",
+    }
+    case = incident(APOLOGIZED, "150名分", facts, rule43_4="yes")
+    call = {"audience": "persons", "told_on": str(TODAY), "means": "phone", "persons": 2, "reach": ""}
+    call |= {"by_whom": "収納課長", "note": "電話でおわびした。（見本）"}
+    edit_tellings(case, values=call, on=TODAY, actor=user("shuno-tanto"))
+    report = approved_statement("leak-report-prompt", "見本第109号")
+    posted = Particulars(sent_on=TODAY, way=Way.LETTER)
+    issue_statement(
+        report, issued_on=TODAY, lock=report.lock, on=TODAY, actor=officer, records_telling=True, particulars=posted
+    )
+    case.refresh_from_db()
+    case = edited(case, "160名分", cause="宛名と中身の照合漏れ（見本）", actor=officer)
+    words = {
+        "public_title": APOLOGIZED,
+        "public_summary": "口座振替の通知を、別の方の封筒に入れて送付しました。（見本）",
+        "contact": case.contact,
+    }
+    return word_incident(case, **words, names_checked=True, reason="", lock=case.lock, on=TODAY, actor=officer)
 
 
 def held_upload():
@@ -521,17 +670,32 @@ CASES = {
     "notice_with_postage": notice_with_postage,
     "drafted_minutes": drafted_minutes,
     "visited_before_its_cause": visited_before_its_cause,
-    "returned_with_comment": returned_with_comment,
     "held_upload": held_upload,
     "published_workbook": published_workbook,
+    "accepted_change_within_period": accepted_change_within_period,
+    "drafted_change_within_period": drafted_change_within_period,
+    "returned_record": returned_record,
+    "returned_activity": returned_activity,
+    "accepted_after_return": accepted_after_return,
+    "unsaved_record": unsaved_record,
+    "unsaved_activity": unsaved_activity,
+    "incident_with_apology": incident_with_apology,
+    "approved_final_report": lambda: approved_statement("leak-report-final", "見本第110号"),
+    "drafted_release": lambda: completed_statement("press-release"),
 }
 
 
 def add_cases():
-    """Prints the moment and each case's key as JSON."""
+    """Prints the moment, each case's key, and the words that must last, as JSON."""
     keys = {}
+    words = {}
     for name, make in CASES.items():
         with transaction.atomic():
-            keys[name] = make().pk
+            row = make()
+        keys[name] = row.pk
+        if name in finishing.WORDS:
+            words[name] = finishing.WORDS[name](type(row).objects.get(pk=row.pk))
     reminders.send_all(TODAY)  # as in a ward in use, so that a later notice of a new task is due to the upgrade
-    print(json.dumps({"moment": timezone.now().isoformat(), "keys": keys}, indent=1))
+    print(
+        json.dumps({"moment": timezone.now().isoformat(), "keys": keys, "words": words}, ensure_ascii=False, indent=1)
+    )

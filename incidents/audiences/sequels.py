@@ -1,7 +1,7 @@
 """What a later paper says of the earlier one: its day, and the changed values that the office has ticked."""
 
 from collections.abc import Collection, Iterator, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 from common.leaks import HEADS
 from common.repeated_reads import read_once
@@ -14,6 +14,7 @@ from incidents.models.statements import CHANGES, NOT_STATED
 from incidents.publication.polite_style import polite
 from incidents.publication.wording import public_actor, public_title
 from incidents.statements.facts import facts_of
+from incidents.statements.particulars import occurred_words
 from printing.prose.filling import letters
 
 SECTION = CHANGES
@@ -77,7 +78,10 @@ def change_rows(statement: Statement, incident: Incident, *, is_correction: bool
     rows = []
     for change in (*_heads_change(statement, last), *compare(last.account, now, last.audience, with_new=True)):
         key = f"{incident.pk}-{change.name}"
-        rows.append(ChangeRow(key, change, _line(change, last), ticks.get(key, bool(statement.law))))
+        printed = change
+        if change.name == "occurred":
+            printed = replace(change, after=occurred_words(incident))
+        rows.append(ChangeRow(key, change, _line(printed, last), ticks.get(key, bool(statement.law))))
     return rows
 
 

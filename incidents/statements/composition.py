@@ -164,7 +164,7 @@ def _overview(facts: Facts, spec: Spec, wording: Wording) -> str:
     if facts.law and incident.recipient not in ("", Recipient.NOBODY):
         lines.append(f"漏えい先：{incident.get_recipient_display()}")
     if _is_for_council(facts):
-        days = {"発生日": incident.occurred_words, "発覚日": incident.noticed_on.told()}
+        days = {"発生日": particulars.occurred_words(incident), "発覚日": incident.noticed_on.told()}
         lines += [f"{label}：{day}" for label, day in days.items() if day]
         lines += [] if incident.noticed_on else particulars.known_days(incident)
         for key, label in _FOR_COUNCIL.items():

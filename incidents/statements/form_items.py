@@ -32,7 +32,7 @@ from incidents.publication.wording import public_actor
 from incidents.statements import citing
 from incidents.statements.contacts import printed_contact
 from incidents.statements.facts import Facts
-from incidents.statements.particulars import known_days
+from incidents.statements.particulars import known_days, occurred_words
 from incidents.timeline import printed_rows
 from organization.models import Department
 from organization.municipality import organ_name, signature
@@ -102,7 +102,7 @@ def _report(statement: Statement, facts: Facts) -> dict[str, str]:
         "report_type": _report_type(statement.kind, earlier),
         "reporter": f"{organ_name(sender(statement))}\n所在地　{ours.address or TO_FILL}{_facilities(statement)}",
         "heads": citing.heads_in_full(heads) or _no_head(incident, statement.law),
-        "occurred": incident.occurred_words,
+        "occurred": occurred_words(incident),
         "discovered": _discovered(incident),
         "finder": incident.finder,
         "contractor": _contractor(incident),

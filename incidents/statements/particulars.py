@@ -33,6 +33,13 @@ def without_receivers(text: str) -> str:
     return re.sub(r"\n受け取った方は、[\d,]+名です。", "", text)
 
 
+def occurred_words(incident: Incident) -> str:
+    """Return the day of occurrence. The fiscal year in which a plain 不明 is counted was entered by nobody."""
+    if incident.occurred_on.text == occurrence.UNKNOWN:
+        return occurrence.UNKNOWN
+    return incident.occurred_words
+
+
 def days_sentence(incident: Incident) -> str:
     """Say when it happened and when it was found."""
     if incident.occurred_on.precision == Precision.DAY and incident.occurred_words == incident.noticed_on.told():

@@ -8,6 +8,7 @@ from lxml import html
 
 from common.wareki import format_date
 from history.writing import SYSTEM
+from incidents import occurrence
 from incidents.duties.services.tellings import edit_tellings
 from incidents.models import Incident, Statement, StatementKind
 from incidents.statements.checks import finished_page
@@ -201,6 +202,16 @@ def test_a_blank_stays_blank_and_holds_up_no_prompt_report(people):
     text = "".join(whole(issued(report, TODAY)).split())
     assert "原因（記載なし）" in text
     assert [words for words in ("調査中", "未公表") if words in text] == []
+
+
+def test_an_unknown_day_is_printed_without_the_year_in_which_it_is_counted(people):
+    incident = leak(**WORDED)
+    sent_off(draft(incident, PROMPT))
+    edited(Incident.objects.get(), "150名分", occurred_on=occurrence.parse("不明"))
+    said = texts(draft(incident, FINAL))
+    assert said["occurred"] == "不明"
+    assert said["changes"].startswith("・発生日：不明（前回：")
+    assert "発生日：不明" in texts(draft(incident, COUNCIL))["overview"].splitlines()
 
 
 def test_the_office_marks_a_blank_as_under_investigation_until_it_is_known(people):

@@ -2,6 +2,7 @@
 
 import re
 from datetime import date
+from unittest.mock import patch
 
 import pytest
 from django.urls import reverse
@@ -26,17 +27,25 @@ from tests.organization.factories import person
 from tests.printing.papers import pages_of, poppler
 from tests.records.factories import UNDER_THE_ACT, accepted_under_the_act, carry_on, draft, edited, the_record, token
 from tests.records.paper_factories import paper_draft
+from tests.reverses.running import clock
 from tests.seeds import seed_layouts
 from tests.wards import shared
 
 pytestmark = pytest.mark.django_db
 
 REASON = "世帯の状況も確認する必要が生じたため"
+NOW = clock(date(2027, 1, 20))  # the records that begin on 2027-04-01 are still to come
+
+
+@pytest.fixture(autouse=True)
+def _named_day(monkeypatch):
+    monkeypatch.setattr(timezone, "now", NOW)
 
 
 def first_meeting():
-    seed_layouts(SYSTEM)
-    return sitting(held_on=date(2024, 1, 26))
+    with patch.object(timezone, "now", NOW):
+        seed_layouts(SYSTEM)
+        return sitting(held_on=date(2024, 1, 26))
 
 
 _rows, meeting = shared(first_meeting)

@@ -1,23 +1,37 @@
 """The steps of an incident's state machine (tests/courses.py)."""
 
 from datetime import date, timedelta
+from typing import NamedTuple
+from unittest.mock import patch
 from urllib.parse import parse_qs, urlsplit
 from uuid import uuid4
 
 import pytest
 from django.db import transaction
 from django.urls import resolve
+from django.utils import timezone
 
-from common.wareki import PartialDate, parse
+from common.wareki import PartialDate
 from dispatches.errors import NotApproved
 from dispatches.models import Dispatch
 from dispatches.services.issues import Particulars
 from history.errors import DomainError
 from history.writing import SYSTEM
+from incidents import occurrence
+from incidents.cases import figures
 from incidents.cases.services import measures, reporting, reversals
 from incidents.duties.services import duties, tellings
 from incidents.duties.standing import duties_of
-from incidents.models import DutyReply, IncidentStatus, Publication, Reach, StatementKind, StatementStatus
+from incidents.models import (
+    ActorKind,
+    Audience,
+    DutyReply,
+    IncidentStatus,
+    Publication,
+    Reach,
+    StatementKind,
+    StatementStatus,
+)
 from incidents.models.choices import NoticeExemption
 from incidents.models.statements import DUTY_PAPERS, LEAK_REPORTS
 from incidents.publication.publishing import Period
@@ -25,26 +39,42 @@ from incidents.publication.services import publishing
 from incidents.spreading.addressees import Whom
 from incidents.spreading.services import spreading
 from incidents.statements import services as statements
+from incidents.statements.choices import Choices
+from incidents.statements.completion import complete_statement
+from incidents.statements.telling_lines import offered_line
 from incidents.timeline import services as timeline
 from incidents.timeline.chronicle_reading import Line
 from tests.courses import Course, step, usually
 from tests.dispatches import desk as papers
 from tests.dispatches.sending import WHY, Sending
 from tests.incidents.factories import edited, spread
-from tests.incidents.test_statements import TODAY, complete, issued, texts
+from tests.incidents.test_statements import TODAY, complete, texts
 from tests.incidents.test_statements import edited as edited_paper
 from tests.incidents.test_steps import CLEAR
 from tests.incidents.test_steps import step as leading_step
 
 COUNTS = [300, 40, 8000, 48213]
 ITEMS = ["氏名", "住所", "口座番号"]
+CAUSES = ["確認不足", "手順の誤り"]
+OCCURRED = date(2024, 5, 9)  # in a period of publication that is over
+NOTICED = TODAY - timedelta(days=3)
+DEPARTMENT_KNEW = TODAY - timedelta(days=1)
 FLAGS = ["has_my_number", "has_my_number", "is_wrongful", "has_special_care"]
 KINDS = [*DUTY_PAPERS, *DUTY_PAPERS, *StatementKind]
 PERIOD = Period(date(2024, 4, 1), date(2024, 9, 30), "令和6年度上期")
-BY = {"on": TODAY, "actor": SYSTEM}
 REASON = {"reason": WHY, "actor": SYSTEM}
 NO_YES = [False, True]
 REACHES = usually(Reach.OWED, Reach.TOLD, Reach.RETURNED)
+
+
+class Contact(NamedTuple):
+    """A contact as it was entered. `items` are the incident's at that time."""
+
+    day: date
+    persons: int | None
+    reach: str
+    made_by: str
+    items: str
 
 
 def in_use(name):
@@ -59,6 +89,10 @@ def is_draft(paper):
     return paper.status == StatementStatus.DRAFT
 
 
+def takes_lines(paper):
+    return is_draft(paper) and paper.kind not in DUTY_PAPERS
+
+
 def is_withdrawal(paper):
     return "取り下げます" in texts(paper)["report_type"]
 
@@ -68,13 +102,51 @@ def waits_for(way):
 
 
 class IncidentSteps(Sending, Course):
-    """One incident. Its pages read the real day, so its facts lie so far back that every deadline has passed."""
+    """One incident. `after` lets days pass before a step. `MEMORY` is what the steps have entered."""
 
-    by = BY
+    COMMON = {"after": usually(0, 1, 2, 19)}
+    MEMORY = {
+        "today": TODAY,
+        "count": 40,
+        "items": ITEMS[:1],
+        "cause": "",
+        "exempted_for": (0, 0),
+        "notices": {},
+        "contacts": {},
+        "ticked": set(),
+        "approved": {},
+        # These only grow, because an older paper keeps the former facts.
+        "days": {OCCURRED, NOTICED, DEPARTMENT_KNEW},
+        "counts": {40},
+        "persons": set(),
+        "actors": set(),
+    }
 
     def __init__(self, office):
         super().__init__(office.starts)
         self.office = office
+
+    def run(self, seed, **options):
+        """The application's clock follows the machine's day, also back to where a walk branched off."""
+        now = timezone.now
+        with patch.object(timezone, "now", lambda: now() + (self.today - TODAY)):
+            return super().run(seed, **options)
+
+    def prepare(self, after):
+        self.memory.today += timedelta(days=after)
+        self.memory.days.add(self.today)
+
+    @property
+    def today(self):
+        return self.memory.today
+
+    @property
+    def by(self):
+        return {"on": self.today, "actor": SYSTEM}
+
+    def leading_step(self):
+        """The clerk signs in anew, because no session outlasts a day."""
+        return leading_step(papers.browser(self.office.clerk), self.case)
 
     def papers(self):
         return self.case.statements.order_by("pk")
@@ -87,32 +159,45 @@ class IncidentSteps(Sending, Course):
     def undo_incident_acceptance(self, case):
         reversals.undo_incident_acceptance(case, **REASON)
 
-    @step(weight=5, count=COUNTS, items=[1, 2, 3], flag=FLAGS, value=[False, True, None])
-    def edit_incident(self, case, count, items, flag, value):
-        facts = {"data_items": "、".join(ITEMS[:items]), "cause": "確認不足", flag: value}
-        edited(case, f"{count}名分", reason="判明したため", **facts)
-        self.memory.count, self.memory.items = count, ITEMS[:items]
+    @step(weight=5, count=COUNTS, items=[1, 2, 3], flag=FLAGS, value=[False, True, None], cause=usually(*CAUSES, ""))
+    def edit_incident(self, case, count, items, flag, value, cause):
+        self.enter(case, count, cause, data_items="、".join(ITEMS[:items]), **{flag: value})
+        self.memory.items = ITEMS[:items]
+
+    @step(actor=[ActorKind.CONTRACTOR, ActorKind.WARD], occurred=[occurrence.UNKNOWN, str(OCCURRED)])
+    def edit_origin(self, case, actor, occurred):
+        values = {"actor": actor, "occurred_on": occurrence.parse(occurred)}
+        given = {"figures": figures.parse(f"{self.memory.count}名分"), "departments": None, "reason": "判明したため"}
+        reporting.edit_incident(case, values=values, lock=case.lock, **given, **self.by)
+        self.memory.actors.add(actor)
+
+    def enter(self, case, count, cause, **facts):
+        edited(case, f"{count}名分", reason="判明したため", cause=cause, **facts)
+        self.memory.count = count
+        self.memory.cause = cause
+        self.memory.counts.add(count)
 
     @step(weight=2, unknown=[DutyReply.NO, DutyReply.UNKNOWN])
     def answer_duties(self, case, unknown):
         """As the facts suggest; `unknown`: the reply where they suggest none."""
-        replies = {one.head.code: one.suggestion.reply for one in duties_of(case, TODAY).answerable}
+        replies = {one.head.code: one.suggestion.reply for one in duties_of(case, self.today).answerable}
         answers = {
             code: (unknown if reply == DutyReply.UNKNOWN else reply, f"確認{len(self.log)}")
             for code, reply in replies.items()
         }
-        duties.answer_duties(case, answers=answers, lock=case.lock, **BY)
+        duties.answer_duties(case, answers=answers, lock=case.lock, **self.by)
 
     @step(reply=[DutyReply.NO, DutyReply.UNKNOWN])
     def settle_duties(self, case, reply):
         facts = {name: False for name in CLEAR if getattr(case, name) is None and reply == DutyReply.NO}
-        replies = {question.head.code: reply for question in duties_of(case, TODAY).unsettled}
-        duties.settle_duties(case, facts=facts, replies=replies, lock=case.lock, **BY)
+        replies = {question.head.code: reply for question in duties_of(case, self.today).unsettled}
+        duties.settle_duties(case, facts=facts, replies=replies, lock=case.lock, **self.by)
 
     @step(ground=[*NoticeExemption.values, ""], persons=[None, 20])
     def exempt_notice(self, case, ground, persons):
-        duties.exempt_notice(case, exemption=ground, measure="公表", persons=persons, lock=case.lock, **BY)
+        duties.exempt_notice(case, exemption=ground, measure="公表", persons=persons, lock=case.lock, **self.by)
         self.memory.exempted_for = (persons or self.memory.count, len(self.memory.items))
+        self.memory.persons.add(persons)
 
     @step(weight=0.3, is_serious=NO_YES)
     def settle_severity(self, case, is_serious):
@@ -121,7 +206,7 @@ class IncidentSteps(Sending, Course):
     @step(weight=2, kind=KINDS, law=["act", "mynumber"], voluntary=NO_YES)
     def draft_statement(self, case, kind, law, voluntary):
         given = {"kind": kind, "law": law if kind in LEAK_REPORTS else "", "is_voluntary": voluntary}
-        statements.draft_statement(case, paper_day=TODAY, token=uuid4(), actor=SYSTEM, **given)
+        statements.draft_statement(case, paper_day=self.today, token=uuid4(), actor=SYSTEM, **given)
 
     @step(statements_of, is_draft, weight=0.5)
     def edit_statement(self, paper):
@@ -133,7 +218,7 @@ class IncidentSteps(Sending, Course):
 
     @step(statements_of, is_draft)
     def refresh_statement(self, paper):
-        statements.refresh_statement(paper, **BY)
+        statements.refresh_statement(paper, **self.by)
 
     @step(statements_of, is_draft, weight=0.5)
     def drop_statement(self, paper):
@@ -156,44 +241,49 @@ class IncidentSteps(Sending, Course):
             self.refresh_statement(paper)
         persons = persons if paper.kind == StatementKind.NOTICE else None
         given = {"persons": persons, "reach": reach, "particulars": Particulars(sends_later=later)}
-        issued(self.approve(complete(paper), hasty), TODAY, **given)
+        self.issue(self.approve(complete(paper), hasty), **given)
         if paper.kind == StatementKind.NOTICE:
             is_repeat = reach == Reach.TOLD and not papers.dispatch_of(paper).replaces
             self.memory.notices[paper.pk] = (texts(paper)["data_items"], persons or self.memory.count, is_repeat)
+            self.memory.persons.add(persons)
+
+    def issue(self, paper, **given):
+        paper.refresh_from_db()
+        statements.issue_statement(paper, issued_on=self.today, lock=paper.lock, **given, **self.by)
 
     def approve(self, paper, is_hasty):
         """In haste a 速報 goes first; any other paper is edited after its approval, and tried."""
         if is_hasty and paper.kind == StatementKind.PROMPT:
             return paper
         if is_hasty:
-            papers.approved(paper, self.office)
+            papers.approved(paper, self.office, self.today)
             paper = complete(paper)
             with pytest.raises(NotApproved):
-                issued(paper, TODAY)
-        papers.approved(paper, self.office)
+                self.issue(paper)
+        papers.approved(paper, self.office, self.today)
         self.memory.approved[paper.pk] = texts(paper)
         return paper
 
     @step(way=[Publication.WITHHELD, *Publication])
     def decide_publication(self, case, way, held_until=None):
         given = {"publication_ground": "理由", "public_summary": "", "names_checked": True, "reason": ""}
-        publishing.decide_publication(case, publication=way, held_until=held_until, lock=case.lock, **given, **BY)
+        publishing.decide_publication(case, publication=way, held_until=held_until, lock=case.lock, **given, **self.by)
 
     @step(weight=0.5)
     def hold_publication(self, case):
-        self.decide_publication(case, Publication.WITHHELD, TODAY + timedelta(days=60))
+        self.decide_publication(case, Publication.WITHHELD, self.today + timedelta(days=60))
 
     @step(when=waits_for(Publication.AT_ONCE))
     def publish_incident(self, case):
-        publishing.publish_incident(case, published_on=TODAY, lock=case.lock, **BY)
+        publishing.publish_incident(case, published_on=self.today, lock=case.lock, **self.by)
 
     @step(when=waits_for(Publication.BATCH))
     def publish_batch(self, case):
-        publishing.publish_batch(PERIOD, incidents=[case.pk], published_on=TODAY, **BY)
+        publishing.publish_batch(PERIOD, incidents=[case.pk], published_on=self.today, **self.by)
 
     @step(weight=0.2)
     def edit_timeline(self, case):
-        timeline.edit_timeline(case, lines=[Line(parse("R6.5.10"), "", "連絡を受けた。")], actor=SYSTEM)
+        timeline.edit_timeline(case, lines=[Line(PartialDate.of(NOTICED), "", "連絡を受けた。")], actor=SYSTEM)
 
     @step(in_use("events"), weight=0.2)
     def remove_event(self, event):
@@ -201,7 +291,7 @@ class IncidentSteps(Sending, Course):
 
     @step(weight=0.2)
     def edit_measures(self, case):
-        measures.edit_measures(case, values={"text": "封入を複数人で確認する。"}, **BY)
+        measures.edit_measures(case, values={"text": "封入を複数人で確認する。"}, **self.by)
 
     @step(in_use("measures"), weight=0.2, reason=[WHY, ""])
     def remove_measure(self, measure, reason):
@@ -209,17 +299,42 @@ class IncidentSteps(Sending, Course):
 
     @step(lambda course: course.case.measures.filter(is_removed=False, done_on=None), weight=0.3)
     def report_measure(self, measure):
-        measures.report_measure(measure, done_on=TODAY, **BY)
+        measures.report_measure(measure, done_on=self.today, **self.by)
 
     @step(statements_of, lambda row: is_draft(row) and row.kind == StatementKind.FINAL)
     def leave_an_item_unknown(self, paper):
         edited_paper(paper, finder="不明（理由：確認を続けているため）")
 
-    @step(weight=3, reach=Reach.values, persons=[20, 280, 300])
-    def edit_tellings(self, case, reach, persons):
-        values = {"audience": "persons", "told_on": PartialDate.of(TODAY), "means": "phone", "note": str(len(self.log))}
-        row = tellings.edit_tellings(case, values=values | {"persons": persons, "reach": reach}, **BY)
-        self.memory.calls[row.pk] = "、".join(self.memory.items)
+    @step(
+        weight=3, reach=[*Reach.values, ""], persons=[20, 280, 300], made_by=["", ActorKind.CONTRACTOR, ActorKind.WARD]
+    )
+    def edit_tellings(self, case, reach, persons, made_by):
+        """Without a `reach` it is an apology, which is not the notice."""
+        self.record_contact(case, reach, persons, made_by, audience=Audience.PERSONS)
+
+    @step(weight=0.5)
+    def call_the_commission(self, case):
+        self.record_contact(case, "", None, "", audience=Audience.STATE, is_commission=True)
+
+    def record_contact(self, case, reach, persons, made_by, **values):
+        values |= {"told_on": PartialDate.of(self.today), "means": "phone", "persons": persons, "reach": reach}
+        values["note"] = f"連絡{len(self.log)}"
+        if made_by:
+            values["made_by"] = made_by
+        row = tellings.edit_tellings(case, values=values, **self.by)
+        self.memory.contacts[row.pk] = Contact(self.today, persons, reach, made_by, "、".join(self.memory.items))
+        self.memory.persons.add(persons)
+        self.memory.actors.add(made_by)
+
+    @step(statements_of, takes_lines, weight=3, contact=[0, -1])
+    def tick_a_line(self, paper, contact):
+        rows = list(self.case.tellings.in_use())
+        if not rows:
+            return
+        row = rows[contact]
+        head = {"issuer": paper.issuer, "paper_day": paper.paper_day, "lock": paper.lock}
+        complete_statement(paper, texts={}, choices=Choices(tellings={row.pk: offered_line(row)}), **head, **self.by)
+        self.memory.ticked.add(row.pk)
 
     @step(in_use("tellings"), weight=0.3)
     def remove_telling(self, telling):
@@ -227,15 +342,15 @@ class IncidentSteps(Sending, Course):
 
     @step(weight=0.2)
     def open_spread(self, case):
-        spread(case, TODAY, whom=Whom(names=["見本センター"]))
+        spread(case, self.today, whom=Whom(names=["見本センター"]))
 
     @step(lambda course: course.case.spreads.order_by("pk"), lambda row: not row.closed_on)
     def close_spread(self, row):
-        spreading.close_spread(row, **BY)
+        spreading.close_spread(row, **self.by)
 
     @step(weight=3)
     def close_incident(self, case):
-        reporting.close_incident(case, **BY)
+        reporting.close_incident(case, **self.by)
 
     @step(weight=2)
     def reopen_incident(self, case):
@@ -254,10 +369,10 @@ class IncidentSteps(Sending, Course):
         """Take the step that the office's page leads to. A case that is not over always has one."""
         if case.status == IncidentStatus.CLOSED or (case.status == IncidentStatus.CANCELLED and not self.unwithdrawn()):
             return
-        lead = leading_step(self.office.browser, case)
+        lead = self.leading_step()
         assert lead is not None
         if lead.button.post:
-            response = self.office.browser.post(lead.button.url, lead.button.fields)
+            response = papers.browser(self.office.clerk).post(lead.button.url, lead.button.fields)
             if response.status_code != 303:
                 raise DomainError(f"{lead.button.label}: {response.status_code}")
             return
@@ -270,7 +385,9 @@ class IncidentSteps(Sending, Course):
             "answer_duties": lambda: self.answer_duties(case, DutyReply.NO),
             "edit_incident": lambda: self.enter_what_is_unknown(case),
             "complete_statement": lambda: self.redraft_and_issue(self.papers().get(pk=row), hasty),
-            "close_incident": lambda: reporting.close_incident(case, measures="研修を行う。", due_on=TODAY, **BY),
+            "close_incident": lambda: reporting.close_incident(
+                case, measures="研修を行う。", due_on=self.today, **self.by
+            ),
             "record_sending": lambda: self.record_sending(Dispatch.objects.get(pk=row)),
             "decide_publication": lambda: self.withhold_or_correct(case),
             "publish_incident": lambda: self.publish_incident(case),
@@ -281,7 +398,7 @@ class IncidentSteps(Sending, Course):
             return self.decide_publication(case, Publication.WITHHELD)
         given = {"publication_ground": "理由", "public_summary": case.public_summary, "names_checked": True}
         return publishing.decide_publication(
-            case, publication=case.publication, reason="訂正", lock=case.lock, **given, **BY
+            case, publication=case.publication, reason="訂正", lock=case.lock, **given, **self.by
         )
 
     def sent(self):
@@ -296,7 +413,7 @@ class IncidentSteps(Sending, Course):
 
     def enter_what_is_unknown(self, case):
         unknown = {name: False for name in CLEAR if getattr(case, name) is None}
-        edited(case, f"{self.memory.count}名分", cause="確認不足", reason="判明したため", **unknown)
+        self.enter(case, self.memory.count, self.memory.cause or CAUSES[0], **unknown)
 
     @transaction.atomic
     def redraft_and_issue(self, paper, hasty):

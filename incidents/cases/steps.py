@@ -321,7 +321,7 @@ class Progress:
             return replace(sent, note=note, links=[*sent.links, *links])
         if not notice.articles:
             is_left_to_us = self.duties.guideline_report and not self.duties.unsettled and not self._is_closed
-            return self._guideline_notice(title) if is_left_to_us else self._undecided(title)
+            return self._guideline_notice(title) if is_left_to_us else self._unasked_notice(title)
         if not notice.is_open:
             return Step(title, unneeded=True, note=notice.exemption, links=links)
         note = f"{notice.remainder}{'、'.join(notice.unexcused or notice.articles)}。状況に応じて速やかに通知します。"
@@ -356,6 +356,18 @@ class Progress:
             if update.audience == Audience.PERSONS and step.is_open and not update.is_cancellation:
                 calls = self._links("電話・訪問で伝えた", "edit_tellings", f"?audience={Audience.PERSONS}")
             yield replace(step, links=[*step.links, *calls, *self._waiver_links, *rewording])
+
+    def _unasked_notice(self, title: str) -> Step:
+        """Offer the letter that no law asks for, and follow one that the office has begun."""
+        step = self._undecided(title)
+        if not step.unneeded or self._is_closed or "draft_statement" not in self.may:
+            return step
+        letters = [row for row in self.statements if row.kind == StatementKind.NOTICE]
+        is_under_way = any(row.stage in UNDER_WAY for row in letters)
+        if is_under_way or any(row.status == StatementStatus.DRAFT for row in letters):
+            step = self._to_send(title, "法令上の通知義務はありません。", StatementKind.NOTICE)
+            return replace(step, optional=not is_under_way)
+        return replace(step, links=self._links("任意で通知", "draft_statement", f"?kind={StatementKind.NOTICE}"))
 
     def _guideline_notice(self, title: str) -> Step:
         """Under no head the guideline leaves it to the office (別添2 4A※), so closing does not wait for it."""

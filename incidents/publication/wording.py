@@ -85,7 +85,10 @@ def proposed_summary(incident: Incident) -> str:
 def built_summary(incident: Incident, way: str, what: str, whom: str) -> str:
     """Without date and count: every paper and table prints them from the facts."""
     where = "事務" if incident.actor == ActorKind.WARD else incident.get_actor_display()
-    what = f"{WITH_MY_NUMBER}{what}" if incident.has_my_number else f"個人情報を含む{what}"
+    if incident.has_my_number:
+        what = f"{WITH_MY_NUMBER}{what}"
+    elif way != Channel.MAIL_CC:  # there the addresses are the personal data, and the mail itself may hold none
+        what = f"個人情報を含む{what}"
     who = department_name(incident) or localize("区")
     return f"{who}の{where}において、{WAYS[way][1].format(what=what, whom=whom)}"
 

@@ -21,7 +21,7 @@ DELETION_REQUEST = (
 def sentences(facts: Facts) -> Iterator[str]:
     incident = facts.incident
     if incident.receivers:
-        yield f"受け取った方は、{incident.receivers:,}名です。"
+        yield f"対象の個人情報を受け取った方は、{incident.receivers:,}名です。"
     if incident.is_harmless:
         yield "個人情報の漏えい、滅失および毀損はありません。"
     if incident.is_encrypted:
@@ -30,7 +30,7 @@ def sentences(facts: Facts) -> Iterator[str]:
 
 def without_receivers(text: str) -> str:
     """Return an overview as it was drafted before the number of receivers was known."""
-    return re.sub(r"\n受け取った方は、[\d,]+名です。", "", text)
+    return re.sub(r"\n対象の個人情報を受け取った方は、[\d,]+名です。", "", text)
 
 
 def occurred_words(incident: Incident) -> str:

@@ -12,10 +12,11 @@ from incidents import occurrence
 from incidents.duties.services.tellings import edit_tellings
 from incidents.models import Incident, Statement, StatementKind
 from incidents.statements.checks import finished_page
-from tests.incidents.factories import edited
+from tests.incidents.factories import answered, edited, known
 from tests.incidents.test_desk import TODAY, _people, leak, opened
 from tests.incidents.test_release_wording import WORDED, printed, told
 from tests.incidents.test_statements import complete, drafted, event, issued, page, texts
+from tests.incidents.test_steps import CLEAR, listed
 from tests.wards import shared
 
 pytestmark = pytest.mark.django_db
@@ -274,3 +275,17 @@ def test_the_mail_address_and_the_telephone_number_are_offered_from_their_last_u
     assert form_of(office, page("complete_statement", draft(second, PROMPT))).inputs[mail].value == "privacy@example.jp"
     assert form_of(office, reverse("word_incident", args=[second.pk])).inputs["telephone"].value == "03-0000-1111"
     assert not form_of(office, reverse("word_incident", args=[leak().pk])).inputs["telephone"].value
+
+
+def test_a_mail_with_visible_addresses_is_not_said_to_hold_personal_data(people):
+    incident = leak(channel="mail_to")
+    typed = {"what": "案内", "way": "mail_cc", "whom": "他の受信者", "telephone": "1234"}
+    save(people[0], reverse("word_incident", args=[incident.pk]), **typed)
+    assert "において、案内を、メールアドレスが他の受信者に見える" in Incident.objects.get().public_summary
+
+
+def test_a_letter_that_no_law_asks_for_is_offered_and_then_followed(people):
+    incident = answered(known(str(TODAY), **CLEAR), TODAY)
+    assert [link.label for link in listed(people[0], incident)["本人への通知"].links] == ["任意で通知"]
+    letter = draft(incident, LETTER)
+    assert listed(people[0], incident)["本人への通知"].paper == letter

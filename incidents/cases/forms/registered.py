@@ -46,7 +46,9 @@ class PartnerField(forms.CharField):
         """The partner; ValidationError for a name that the register does not know."""
         name = super().clean(value)
         if (partner := partner_named(name)) is None and name:
-            raise ValidationError(f"「{name[:40]}」という相手方は、台帳にありません。")
+            raise ValidationError(
+                f"「{name[:40]}」という相手方は、台帳にありません。未登録の場合は、空欄にしてください。"
+            )
         return partner
 
     def prepare_value(self, value: Any) -> Any:
@@ -85,7 +87,7 @@ class RegisteredField(forms.CharField):
             return None
         found = self._found(text)
         if not found:
-            raise ValidationError(f"「{text[:40]}」は登録されていません。")
+            raise ValidationError(f"「{text[:40]}」は登録されていません。未登録の場合は、空欄にしてください。")
         if len(found) > 1:
             offered = [self._line(version) for version in found[:MOST]]
             raise ValidationError(["候補が複数あります。つぎのいずれかを入力してください。", *offered])

@@ -32,19 +32,26 @@ class ChangeRow:
     is_ticked: bool
 
 
-def earlier_paper(statement: Statement, incident: Incident, *, is_correction: bool = False) -> Message | None:
-    """Return the paper that all readers of this one have had. After a call or a visit, a letter is still the first."""
+def last_paper(statement: Statement, incident: Incident) -> Message | None:
+    """Return the last one to the same audience. After a call or a visit, a letter is still the first."""
     if statement.kind not in AUDIENCE_OF:
         return None
-    whole = logs_of((incident.pk,))[incident.pk]
-    log = Log([message for message in whole.messages if message.paper or message.reach == Reach.UNDELIVERED])
-    last = log.last_to(AUDIENCE_OF[statement.kind], statement.law)
-    if last is None or last.day > statement.paper_day:
-        return None
-    if last.audience != Audience.PERSONS or is_correction:
+    last = _papers(incident).last_to(AUDIENCE_OF[statement.kind], statement.law)
+    return last if last and last.day <= statement.paper_day else None
+
+
+def earlier_paper(statement: Statement, incident: Incident) -> Message | None:
+    """Return the last paper, if all readers of this one have had it."""
+    last = last_paper(statement, incident)
+    if last is None or last.audience != Audience.PERSONS:
         return last
-    persons = whole.present_account(incident).coverage.counts.get(PERSONS, 0)
-    return last if log.has_reached(persons) else None
+    persons = logs_of((incident.pk,))[incident.pk].present_account(incident).coverage.counts.get(PERSONS, 0)
+    return last if _papers(incident).has_reached(persons) else None
+
+
+def _papers(incident: Incident) -> Log:
+    messages = logs_of((incident.pk,))[incident.pk].messages
+    return Log([message for message in messages if message.paper or message.reach == Reach.UNDELIVERED])
 
 
 def is_sequel(statement: Statement) -> bool:
@@ -59,7 +66,7 @@ def sequel_text(statement: Statement, incidents: Sequence[Incident], *, is_corre
         rows = change_rows(statement, incident, is_correction=is_correction)
         lines = [f"・{row.line}" for row in rows if row.is_ticked]
         if lines and not statement.law:
-            lines.insert(0, "前回からの追加・変更")
+            lines.insert(0, "【前回からの追加・変更】")
         if not (statement.law or is_correction) and (last := earlier_paper(statement, incident)):
             lines.insert(0, _reference(last))
         if lines and incidents[1:]:
@@ -70,7 +77,7 @@ def sequel_text(statement: Statement, incidents: Sequence[Incident], *, is_corre
 
 def change_rows(statement: Statement, incident: Incident, *, is_correction: bool = False) -> list[ChangeRow]:
     """Until the office has chosen, a report has them all and any other paper has none."""
-    last = earlier_paper(statement, incident, is_correction=is_correction)
+    last = last_paper(statement, incident) if is_correction else earlier_paper(statement, incident)
     if last is None:
         return []
     now = logs_of((incident.pk,))[incident.pk].present_account(incident)
@@ -88,7 +95,7 @@ def change_rows(statement: Statement, incident: Incident, *, is_correction: bool
 def has_former_summary(statement: Statement) -> bool:
     """Return whether what happened has changed since the last paper, while the public summary has not."""
     incident = statement.incident
-    last = earlier_paper(statement, incident, is_correction=True)
+    last = last_paper(statement, incident)
     if last is None:
         return False
     then = last.account.facts

@@ -304,7 +304,8 @@ def _additions(facts: Sequence[Facts], statement: Statement) -> Iterator[composi
     if keys and sequels.SECTION not in keys:  # it was drafted as a first paper
         return
     incidents = [case.incident for case in facts]
-    if keys or any(sequels.earlier_paper(statement, incident) for incident in incidents):
+    # Also a letter that is no 続報, because some of its readers had none, needs a place to say whom it is for.
+    if keys or any(sequels.last_paper(statement, incident) for incident in incidents):
         text = sequels.sequel_text(statement, incidents, is_correction="replaces" in keys)
         yield from later_sections(statement, text)
 
@@ -335,6 +336,7 @@ def no_longer_true(statement: Statement) -> list[StatementSection]:
     Nor need it add the number of receivers.
     """
     behind = [row for row in behind_the_facts(statement) if row.drafted != without_receivers(vars(row)["now"])]
+    behind = [row for row in behind if not row.text or row.text != vars(row)["now"]]  # it was typed or chosen so
     if not behind or statement.kind in LEAK_REPORTS:
         return behind
     said = "\n".join(row.drafted for row in behind)

@@ -7,11 +7,14 @@ from django.urls import reverse
 from lxml import html
 
 from common.wareki import format_date
+from dispatches.services.approvals import Standing
 from history.writing import SYSTEM
 from incidents import occurrence
 from incidents.duties.services.tellings import edit_tellings
 from incidents.models import Incident, Statement, StatementKind
 from incidents.statements.checks import finished_page
+from incidents.statements.paper_kind import STATEMENTS
+from tests.dispatches import desk as approval
 from tests.incidents.factories import answered, edited, known
 from tests.incidents.test_desk import TODAY, _people, leak, opened
 from tests.incidents.test_release_wording import WORDED, printed, told
@@ -289,3 +292,23 @@ def test_a_letter_that_no_law_asks_for_is_offered_and_then_followed(people):
     assert [link.label for link in listed(people[0], incident)["本人への通知"].links] == ["任意で通知"]
     letter = draft(incident, LETTER)
     assert listed(people[0], incident)["本人への通知"].paper == letter
+
+
+def test_words_for_the_persons_who_were_found_later_stay_in_their_letter(people):
+    incident = leak(cause="確認不足", remarks="相談窓口を設けました。", **WORDED)
+    sent_off(draft(incident, LETTER))
+    edited(Incident.objects.get(), "188名分")
+    letter = draft(incident, LETTER)
+    written(people[0], letter, text_own_words="新たに対象と分かった方にお送りしています。")
+    release = draft(incident, RELEASE)
+    assert ["新たに対象" in whole(paper) for paper in (letter, release)] == [True, False]
+    assert "相談窓口" in form_of(people[0], page("complete_statement", release)).inputs["fact_remarks"].value
+
+
+def test_an_approval_outlasts_the_decision_that_the_report_had_announced(people):
+    approval.choose()
+    report = draft(leak(**WORDED), PROMPT)
+    written(people[0], report, text_publication="公表する予定")
+    approval.approved(complete(report), approval.office())
+    Incident.objects.get().store_as(SYSTEM, action="decide_publication", publication="at_once")
+    assert Standing.of(STATEMENTS, Statement.objects.get()).is_approved

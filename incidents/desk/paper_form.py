@@ -87,8 +87,10 @@ def completed(statement: Statement, typed: Mapping[str, Any]) -> tuple[Statement
     now = {section.key: section.text for section in drafted_from(all_facts, row, wording_of(row))}
     sections = [copy(one) for one in sections_to_edit(statement)]
     for section in sections:
-        key, section.text = section.key, texts.get(section.key, section.text)
-        section.follow_up_on = days.get(key, section.follow_up_on)
+        key = section.key
+        follow_up_on = days.get(key, section.follow_up_on)
+        section.text = section.text_with(texts.get(key, section.text), follow_up_on)
+        section.follow_up_on = follow_up_on
         if now.get(key, section.drafted) != section.drafted:
             section.text = now[key] if key in told else refreshed(section, now[key])
     return row, sections

@@ -30,6 +30,7 @@ DISPOSAL_KIND = "incident"  # what a 廃棄予定一覧 calls them
 WORDING_EDITION = 2  # a release that rewords the drafts adds one
 NOT_STATED = "（記載なし）"
 UNKNOWN_YET = "調査中"
+_OPEN_ITEM = "未判明"
 # The keys of a later paper's two sections: the changed values, and the office's own words.
 CHANGES = "changes"
 OWN_WORDS = "own_words"
@@ -238,11 +239,17 @@ class StatementSection(SealableRow):
         """Unlike the items that the law numbers, these do not keep their heading without a text."""
         return self.key in ("advice", "after", CHANGES, OWN_WORDS) and not self.text.strip()
 
+    def text_with(self, typed: str, follow_up_on: date | None) -> str:
+        """Return the text to store. The tick 未判明 fills an empty item with its own word, and takes it back."""
+        if follow_up_on:
+            return typed or _OPEN_ITEM
+        return "" if self.follow_up_on and typed == _OPEN_ITEM else typed
+
     @property
     def printed_text(self) -> str:
         """An open item of a 確報 says when it will be answered, and an empty one of a 速報 that it is empty."""
         if self.follow_up_on:
-            gap = "未判明" if self.statement.wording_edition > 1 else UNKNOWN_YET
+            gap = UNKNOWN_YET  # only an earlier release stored an open item without a text
             return f"{self.text or gap}\n（{format_date(self.follow_up_on)}までに追完する予定です。）"
         if any(map(str.isalnum, self.text)) or not self.heading or self.is_left_out:
             return self.text

@@ -208,9 +208,10 @@ def edit_statement(
     row.store_as(actor, action="edit_statement")
     for place, section in enumerate(sections_to_edit(row)):
         stored = (section.heading, section.text)
-        given = words.get(section.key, stored)
+        heading, text = words.get(section.key, stored)
         was_open = (section.is_asked, section.follow_up_on)
         is_open = (True, follow_ups[section.key]) if follow_ups and section.key in follow_ups else was_open
+        given = (heading, section.text_with(text, is_open[1]))
         if section.pk is None or (stored, section.position, was_open) != (given, place, is_open):
             section.is_asked, section.follow_up_on = is_open
             (section.heading, section.text), section.position = given, place

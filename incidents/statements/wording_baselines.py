@@ -19,7 +19,7 @@ from incidents.models import (
     Telling,
     TimelineEvent,
 )
-from incidents.models.statements import UNKNOWN_YET, WORDING_EDITION
+from incidents.models.statements import WORDING_EDITION
 from incidents.statements.changes import has_left, is_fixed
 from incidents.statements.checks import behind_the_facts
 from incidents.statements.joint_releases import incidents_of
@@ -47,9 +47,6 @@ def adopt_wording() -> None:
                 section.text = text
             section.drafted = now
             section.save_as(SYSTEM, action="redraft_section", reason=REASON)
-        for section in draft.sections.filter(is_removed=False).exclude(follow_up_on=None):
-            if not section.text:  # what an earlier release printed there
-                section.store_as(SYSTEM, action="redraft_section", reason=REASON, text=UNKNOWN_YET)
         draft.wording_edition = WORDING_EDITION
         draft.save_as(SYSTEM, action="redraft_section", reason=REASON)
 

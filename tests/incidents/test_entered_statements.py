@@ -257,6 +257,7 @@ def test_an_open_item_of_a_final_report_is_not_called_under_investigation(people
     day = TODAY + timedelta(days=20)
     written(people[0], report, open_cause="on", follow_up_on=str(day))
     assert f"未判明（{format_date(day)}までに追完する予定です。）" in "".join(whole(report).split())
+    assert written(people[0], report, open_cause=None, follow_up_on="")["cause"] == ""
 
 
 def test_a_measure_that_is_done_needs_no_deadline(people):

@@ -238,7 +238,13 @@ WORDS = {
     "approved_final_report": approved_paper,
     "drafted_release": sections,
 }
-REDRAFTED = {"drafted_release"}  # nobody has approved it, so on its way out it may take the day's facts
+# Nobody has approved these, so the upgrade rewords them: what was entered stays, and what was inferred goes.
+REDRAFTED = {
+    "drafted_release": (
+        ("別の方の封筒に入れて", "160名分", "照合漏れ", "残りは1月23日に訪問して回収"),
+        ("回収しました", "電話で連絡しました", "速報を提出しました", "検討中"),
+    )
+}
 COMMENT = "対象者を具体的に書いてください。（見本）"
 ANSWERED_COMMENT = "電話番号は必要ですか。（見本）"
 REPLY = "連絡に使うため必要です。（見本）"
@@ -452,7 +458,12 @@ def compare_words(name, recorded):
     """Raises Stranded unless the case reads as the release recorded it."""
     model = (ENDS | WAITING)[name][0]
     found = WORDS[name](apps.get_model(model).objects.get(pk=recorded["keys"][name]))
-    if found != recorded["words"][name]:
+    if name in REDRAFTED:
+        entered, inferred = REDRAFTED[name]
+        assert all(words in str(recorded["words"][name]) for words in (*entered, *inferred))
+        if [words for words in (*entered, *inferred) if words in str(found)] != list(entered):
+            raise Stranded(f"{found} should have {entered} and none of {inferred}")
+    elif found != recorded["words"][name]:
         raise Stranded(f"{found} in place of {recorded['words'][name]}")
 
 
@@ -478,7 +489,7 @@ def stranded(recorded, version):
                     look_at(name, key, version)
                 else:
                     finish(name, key)
-                    if name in WORDS.keys() - REDRAFTED:
+                    if name in WORDS.keys() - REDRAFTED.keys():
                         compare_words(name, recorded)
             except Stranded as pages:
                 found[name] = str(pages)

@@ -8,6 +8,7 @@ import re
 import unicodedata
 from collections.abc import Iterable, Mapping, Sequence
 
+from incidents import occurrence
 from incidents.models import LEAK_REPORTS, Statement, StatementKind, StatementSection, Style
 from incidents.models.statements import CHANGES, NOT_STATED, OWN_WORDS, UNKNOWN_YET
 from incidents.statements.composition import DETAILS
@@ -136,6 +137,8 @@ def _is_answered(kind: str, row: StatementSection) -> bool:
     text = row.text
     if kind != StatementKind.FINAL or row.follow_up_on:
         return bool(letters(text) or row.follow_up_on)
+    if row.key == "occurred" and text == row.drafted == occurrence.UNKNOWN:  # the incident itself says so
+        return True
     if gap := _NAMED_GAP.fullmatch(unicodedata.normalize("NFKC", text).strip()):
         return _says_something(gap[1])
     # The course of events may tell that something was being looked into then.

@@ -212,7 +212,7 @@ def test_an_unknown_day_is_printed_without_the_year_in_which_it_is_counted(peopl
     incident = leak(**WORDED)
     sent_off(draft(incident, PROMPT))
     edited(Incident.objects.get(), "150名分", occurred_on=occurrence.parse("不明"))
-    said = texts(draft(incident, FINAL))
+    said = texts(sent_off(draft(incident, FINAL)))
     assert said["occurred"] == "不明"
     assert said["changes"].startswith("・発生日：不明（前回：")
     assert "発生日：不明" in texts(draft(incident, COUNCIL))["overview"].splitlines()

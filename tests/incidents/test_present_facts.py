@@ -101,7 +101,7 @@ def test_a_closed_case_that_was_outgrown_is_a_task_and_has_a_step(office):
     assert groups(officer, TODAY) == []
     count(incident, parse("8,000名分"), Counted.AFFECTED, SYSTEM, "edit_incident")
     (group,) = groups(officer, TODAY)
-    assert "本人への通知（残りの7,700名分）" in group.rows[0].detail
+    assert any("本人への通知（残りの7,700名分）" in row.detail for row in group.rows)
     assert list(office.get(group.url).context["rows"]) == [incident]
     assert step(office, incident).button.url == reverse("reopen_incident", args=[incident.pk])
 

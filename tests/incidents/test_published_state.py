@@ -83,8 +83,8 @@ def test_a_new_count_waits_for_a_correction_which_the_old_text_cannot_pass(peopl
     assert office.post(url, typed | {"public_summary": TEXT.replace("120", "135")}).status_code == 303
     values, events, *_ = public(client, incident)
     assert (values["figures"], values["content"][:5], events[0]) == ("135名分", "135名分", ("訂正", TODAY))
-    (task,) = tasks(officer, "incident_updates")
-    assert "公表内容の訂正" not in task.detail
+    left = "".join(task.detail for task in tasks(officer, "incident_updates"))
+    assert ("公表内容の訂正" in left, "プレスリリースの訂正" in left) == (False, True)
 
 
 @pytest.mark.both_engines

@@ -4,7 +4,7 @@ Which codes were used just now, how many were wrong, which tasks a user has seen
 would keep pickled objects: whoever can write to the database could then run programs on the hosts.
 """
 
-from datetime import UTC, datetime
+from datetime import UTC, datetime, timedelta
 from typing import Any
 
 from django.core.cache.backends.base import DEFAULT_TIMEOUT, BaseCache
@@ -53,6 +53,6 @@ class SharedCache(BaseCache):
         return self.make_and_validate_key(key, version=version)
 
     def _end(self, timeout: Any) -> datetime:
-        """`timeout` seconds from now."""
-        end = self.get_backend_timeout(timeout)
-        return _FOR_GOOD if end is None else datetime.fromtimestamp(end, UTC)
+        """`timeout` seconds from now, by the clock that `get` reads."""
+        seconds = self.default_timeout if timeout is DEFAULT_TIMEOUT else timeout
+        return _FOR_GOOD if seconds is None else timezone.now() + timedelta(seconds=seconds)

@@ -118,7 +118,9 @@ class IncidentInvariants(IncidentSteps):
         """By the code of their tasks, the titles that those must have."""
         case = self.case
         finals = {one.law: one for one in self.sent() if one.kind == StatementKind.FINAL}
-        is_incomplete = any("不明（理由" in text for one in finals.values() for text in texts(one).values())
+        # The steps write as a program does, which is not asked for ticks: there a bare 不明 stays open too.
+        said = [text for final in finals.values() for text in texts(final).values()]
+        is_incomplete = any("不明（理由" in text or text == "不明" for text in said)
         is_unpublished = case.publication in (Publication.AT_ONCE, Publication.BATCH) and case.published_on.is_blank
         undone = [one.text for one in case.measures.all() if not (one.is_removed or one.done_on)]
         if case.substitute_measure and not case.measures.filter(text=case.substitute_measure, is_removed=False):

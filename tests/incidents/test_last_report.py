@@ -86,7 +86,7 @@ def test_a_cancelled_incident_withdraws_its_report_and_writes_nothing_else(offic
     sent(incident, PROMPT, KNOWN, law="act")
     notice = complete(drafted(incident, NOTICE))
     incident = cancel_incident(incident, reason="書類が庁内で見つかったため", actor=SYSTEM)
-    assert groups(officer, TODAY)[0].rows[0].detail.endswith("　取下げ")
+    assert groups(officer, TODAY)[0].rows[0].verb == "取下げを提出する"
     assert Statement.objects.get(pk=notice.pk).status == "dropped"
     for refusal in (lambda: drafted(incident, NOTICE), lambda: drafted(incident, FINAL, "mynumber")):
         with refused(DomainError, match="取下げのみ"):

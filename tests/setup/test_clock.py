@@ -2,6 +2,8 @@
 
 from datetime import timedelta
 
+import pytest
+from django.core.cache import cache
 from django.utils import timezone
 
 from common.working_days import is_closed
@@ -23,3 +25,10 @@ def test_a_command_that_a_test_starts_is_on_that_day_too(tmp_path):
     script = "from django.utils import timezone; print(timezone.localdate())"
     _, said, complaint = manage({"VAR_DIR": str(tmp_path)}, "shell", "-v", 0, "-c", script)
     assert said.strip() == str(clock.DAY), complaint
+
+
+@pytest.mark.django_db
+def test_the_cache_keeps_an_entry_for_its_time_whatever_the_machines_date():
+    cache.set("kept", 1, timeout=60)
+    cache.set("over", 1, timeout=-60)
+    assert (cache.get("kept"), cache.get("over")) == (1, None)

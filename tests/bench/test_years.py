@@ -78,6 +78,7 @@ def query_counts():
     return counts
 
 
+@pytest.mark.sweep
 def test_no_page_and_no_reminder_takes_more_queries_after_more_years(originals):
     with rolled_back():
         age(originals, 1)

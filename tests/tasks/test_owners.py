@@ -155,6 +155,7 @@ def test_every_model_with_states_says_which_are_its_ends():
         assert {*declared.ends.split(), *declared.waits} <= set(dict(found[label].choices) if found[label] else [""])
 
 
+@pytest.mark.sweep
 @pytest.mark.django_db
 def test_every_open_state_is_on_the_home_of_somebody_who_can_move_it(ward):
     check = Check()

@@ -125,6 +125,9 @@ OWN_ACTS = {
 
 # {why a choice may be made beforehand: {route: its fields}}
 PRESETS = {
+    "a report's type, its publication and its changed values follow from what is stored": dict.fromkeys(
+        ("complete_statement", "draft_statement", "issue_statement"), "change_rows text_publication text_report_type"
+    ),
     "it shows what somebody has entered before": {
         "answer_activity": "item_kinds",
         "answer_personal_file": "has_sensitive",
@@ -142,7 +145,7 @@ PRESETS = {
         "edit_visit_finding": "department",
         "redecide_appeal": "withheld.ground",
         "renew_contracts": "choice_#",
-        "report_related_incident": "actor is_wrongful kind",
+        "report_related_incident": "actor channel is_wrongful kind",
         "save_minutes": "item-#",
     },
     "it is known from the user, the link or the case, or computed": {

@@ -109,7 +109,9 @@ def keep(key: str, content: bytes) -> None:
                 file.write(content)
         else:
             caches[CACHE].set(key, content)
-            tidy(datetime.now(UTC))  # the clock by which the files are dated
+            # The folder was just written to, so its time is the present by the clock that dates the files.
+            written_at = os.stat(cast("dict[str, Any]", settings.CACHES[CACHE])["LOCATION"]).st_mtime
+            tidy(datetime.fromtimestamp(written_at, UTC))
 
 
 def tidy(now: datetime) -> None:

@@ -1,7 +1,6 @@
 """印刷のひかえ: what was printed is kept for its time, and no longer."""
 
 import os
-import time
 
 from printing import caching
 
@@ -11,7 +10,7 @@ def test_a_print_that_nobody_asks_for_again_goes_with_the_first_new_one_after_it
     settings.CACHES = {**settings.CACHES, caching.CACHE: kept}
     caching.keep("once", b"%PDF")
     (file,) = tmp_path.iterdir()
-    then = time.time() - kept["TIMEOUT"] - 60
+    then = file.stat().st_mtime - kept["TIMEOUT"] - 60
     os.utime(file, (then, then))
     caching.keep("new", b"%PDF")
     assert (caching.find("once"), caching.find("new")) == (None, b"%PDF")

@@ -15,7 +15,7 @@ from incidents.cases.council_reports import items_without_report, report_due_on
 from incidents.cases.narrowing import TO_FINISH
 from incidents.cases.promises import unknown_items
 from incidents.cases.rechecks import PUBLISHED_TABLES, outdated
-from incidents.cases.steps import tab_url
+from incidents.cases.step_parts import tab_url
 from incidents.duties.tasks import TO_ACCEPT, ReportsOwed, acceptance, shared_duties
 from incidents.models import (
     DutyAnswer,

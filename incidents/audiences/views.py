@@ -8,7 +8,7 @@ from django.urls import reverse
 
 from incidents.audiences import services
 from incidents.audiences.updates import Update, updates_of
-from incidents.cases.steps import paper_url
+from incidents.cases.step_parts import paper_url
 from incidents.cases.views.answering import IncidentFormView
 from incidents.duties.standing import duties_of
 from incidents.models import IncidentStatus, StatementStatus

@@ -23,7 +23,7 @@ from dispatches.services.approvals import Standing
 from dispatches.steps import SUBMIT
 from dispatches.views.mixins import IssueMixin, SubmitMixin
 from history.casekeys import CaseKeyErased
-from incidents.cases.steps import paper_url
+from incidents.cases.step_parts import paper_url
 from incidents.cases.views.answering import LIST_PAGE, IncidentFormView, find_incident
 from incidents.models import LEAK_REPORTS, Incident, IncidentStatus, Statement, StatementKind, StatementStatus
 from incidents.publication.postings import is_postable_sequel, possible_names

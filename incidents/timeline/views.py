@@ -6,7 +6,7 @@ from django.contrib import messages
 from django.http import HttpRequest, HttpResponse
 
 from common.views import answer_form, as_of, go_to
-from incidents.cases.steps import tab_url
+from incidents.cases.step_parts import tab_url
 from incidents.cases.views.answering import PartActionView, PartFormView, find_incident
 from incidents.models import Incident
 from incidents.timeline import services

@@ -13,7 +13,7 @@ from bench.visitors import Visitor
 from history.errors import StaleEdit
 from history.writing import SYSTEM
 from incidents.cases.services import reporting
-from incidents.cases.steps import tab_url
+from incidents.cases.step_parts import tab_url
 from incidents.duties import found_heads
 from incidents.duties.services.duties import NotAsked, answer_duties
 from incidents.duties.standing import duties_of

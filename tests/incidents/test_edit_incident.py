@@ -11,7 +11,7 @@ from bench.timing import statements
 from bench.visitors import Visitor
 from common.wareki import parse
 from history.writing import SYSTEM
-from incidents.cases.steps import tab_url
+from incidents.cases.step_parts import tab_url
 from incidents.models import CauseCode, Counted, Incident, Part
 from organization.models import Role
 from records.models import Partner

@@ -13,7 +13,7 @@ from incidents.cases.services import reporting
 from incidents.cases.services.measures import edit_measure, edit_measures, remove_measure
 from incidents.cases.services.rows import RowGone
 from incidents.cases.stamps import stamp
-from incidents.cases.steps import tab_url
+from incidents.cases.step_parts import tab_url
 from incidents.models import Measure
 from organization.models import Role
 from organization.rules import NotPermitted

@@ -16,7 +16,7 @@ from history.writing import SYSTEM
 from incidents.cases.services import reporting
 from incidents.cases.services.rows import RowGone
 from incidents.cases.stamps import stamp
-from incidents.cases.steps import tab_url
+from incidents.cases.step_parts import tab_url
 from incidents.duties.services.tellings import TELLING_FIELDS, edit_telling, edit_tellings, remove_telling
 from incidents.models import Telling
 from organization.models import Role

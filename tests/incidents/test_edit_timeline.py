@@ -11,7 +11,7 @@ from common.wareki import BLANK
 from history.writing import SYSTEM
 from incidents.cases.services import reporting
 from incidents.cases.services.rows import RowGone
-from incidents.cases.steps import tab_url
+from incidents.cases.step_parts import tab_url
 from incidents.models import TimelineEvent
 from incidents.timeline.chronicle_reading import read
 from incidents.timeline.services import edit_event, edit_timeline, move_event, remove_event

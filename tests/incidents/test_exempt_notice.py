@@ -10,7 +10,7 @@ from django.urls import reverse
 from history.errors import StaleEdit
 from history.writing import SYSTEM
 from incidents.cases.services.reporting import cancel_incident
-from incidents.cases.steps import tab_url
+from incidents.cases.step_parts import tab_url
 from incidents.duties.services.duties import NoticeNotOwed, exempt_notice
 from incidents.duties.standing import duties_of
 from incidents.models import Incident, NoticeExemption, StatementKind

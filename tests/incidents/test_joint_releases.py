@@ -8,7 +8,7 @@ from django.utils import timezone
 
 from history.writing import SYSTEM
 from incidents.cases.services.reporting import cancel_incident
-from incidents.cases.steps import tab_url
+from incidents.cases.step_parts import tab_url
 from incidents.models import Publication, Statement, StatementKind
 from incidents.publication.services.publishing import PressReleaseIsOut, decide_publication
 from incidents.statements import services

@@ -7,7 +7,7 @@ import pytest
 from common.wareki import month_day
 from dispatches.services.approvals import Standing
 from history.writing import SYSTEM
-from incidents.cases.steps import paper_url, tab_url
+from incidents.cases.step_parts import paper_url, tab_url
 from incidents.duties.standing import duties_of
 from incidents.models import Incident, Measure, Statement, StatementKind, Telling
 from incidents.statements.completion import store_facts

@@ -8,7 +8,7 @@ from common.leaks import NOTICE_ARTICLES, Law
 from common.wareki import format_date
 from history.writing import SYSTEM
 from incidents.cases.services.reporting import StillOpen, close_incident, reopen_incident
-from incidents.cases.steps import tab_url
+from incidents.cases.step_parts import tab_url
 from incidents.duties import owed_laws
 from incidents.duties.asking import likely
 from incidents.duties.services.duties import exempt_notice

@@ -6,7 +6,7 @@ import pytest
 from django.urls import reverse
 
 from incidents import occurrence
-from incidents.cases.steps import tab_url
+from incidents.cases.step_parts import tab_url
 from incidents.models import Incident, YearlyTable
 from incidents.publication import yearly
 from incidents.publication.counts import by_years

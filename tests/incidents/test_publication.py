@@ -16,7 +16,7 @@ from bench.visitors import Visitor
 from history.errors import ReasonRequired, StaleEdit
 from history.writing import SYSTEM
 from incidents.cases.services.reporting import PublishedWords, accept_incident, cancel_incident
-from incidents.cases.steps import tab_url
+from incidents.cases.step_parts import tab_url
 from incidents.models import DutyAnswer, Incident, Publication, PublicationPolicy, StatementKind
 from incidents.publication import publishing
 from incidents.publication.services import publishing as services

@@ -11,7 +11,7 @@ from bench.timing import statements
 from bench.visitors import Visitor
 from history import bulk
 from history.writing import SYSTEM
-from incidents.cases.steps import tab_url
+from incidents.cases.step_parts import tab_url
 from incidents.models import Incident, Spread, SpreadAnswer
 from incidents.spreading.addressees import Whom
 from incidents.spreading.services.spread_answers import answer_spread

@@ -18,7 +18,7 @@ from history.writing import SYSTEM
 from incidents.cases.figures import parse
 from incidents.cases.services.reporting import accept_incident
 from incidents.cases.services.rows import count
-from incidents.cases.steps import tab_url
+from incidents.cases.step_parts import tab_url
 from incidents.duties.standing import duties_of
 from incidents.models import (
     Counted,

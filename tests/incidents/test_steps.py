@@ -7,7 +7,7 @@ from django.urls import reverse
 from django.utils import timezone
 
 from history.writing import SYSTEM
-from incidents.cases.steps import tab_url
+from incidents.cases.step_parts import tab_url
 from incidents.models import Incident, Publication, PublicationPolicy, Statement, StatementKind
 from incidents.statements import checks, services
 from organization.models import Role

@@ -22,7 +22,8 @@ from incidents.cases.promises import promises_of
 from incidents.cases.services import duplicates, reversals
 from incidents.cases.services import reporting as services
 from incidents.cases.services.relations import linkable_incidents
-from incidents.cases.steps import Progress, tab_url
+from incidents.cases.step_parts import tab_url
+from incidents.cases.steps import Progress
 from incidents.cases.views.answering import INCIDENTS, IncidentFormView
 from incidents.cases.views.characters import characters_panel
 from incidents.cases.views.measures import measures_panel

@@ -1,0 +1,125 @@
+"""What all steps of an incident are made of: their buttons, their links, and the state of a paper."""
+
+import uuid
+from collections.abc import Collection, Sequence
+from dataclasses import dataclass, replace
+from datetime import date
+
+from django.urls import reverse
+
+from common.leaks import OUTSIDE_68
+from common.municipality import localize
+from common.regime import Body
+from common.wareki import format_date, month_day
+from dispatches.steps import UNDER_WAY, paper_step
+from incidents.duties.standing import Duties
+from incidents.models import (
+    Incident,
+    IncidentStatus,
+    PublicationPolicy,
+    Statement,
+    StatementKind,
+    StatementStatus,
+)
+from web.steps import Button, Link, Step
+
+PAPERS = {
+    StatementKind.PROMPT: "速報",
+    StatementKind.FINAL: "確報",
+    StatementKind.NOTICE: "通知文",
+    StatementKind.PRESS_RELEASE: "プレスリリース",
+    StatementKind.COUNCIL_REPORT: "審議会への報告",
+}
+
+
+def tab_url(incident: Incident, tab: str) -> str:
+    """One tab of the incident's page."""
+    return f"{incident.get_absolute_url()}?tab={tab}"
+
+
+def paper_url(incident: Incident, statement: Statement) -> str:
+    """The incident's page with this paper beside the steps."""
+    return f"{incident.get_absolute_url()}?paper={statement.pk}"
+
+
+@dataclass(frozen=True)
+class StepParts:
+    """An incident with `shares` and `counts`, as it stands today; `may`: the user's actions."""
+
+    incident: Incident
+    duties: Duties
+    statements: Sequence[Statement]
+    policy: PublicationPolicy | None
+    may: Collection[str]
+
+    def _url(self, action: str) -> str:
+        return reverse(action, args=[self.incident.pk])
+
+    def _button(self, label: str, action: str, *, post: bool = False) -> Button | None:
+        return Button(label, self._url(action), post=post) if action in self.may else None
+
+    def _links(self, label: str, action: str, query: str = "") -> list[Link]:
+        return [Link(label, self._url(action) + query)] if action in self.may else []
+
+    @property
+    def _is_closed(self) -> bool:
+        return self.incident.status == IncidentStatus.CLOSED
+
+    @property
+    def _waiting(self) -> str:
+        """Why a step of the office has no button."""
+        is_accepted = self.incident.status != IncidentStatus.REPORTED
+        return localize("情報公開課が行います。" if is_accepted else "受付後に、情報公開課が行います。")
+
+    @property
+    def _waiver_links(self) -> list[Link]:
+        return self._links("相違の確認・行わない場合", "waive_update")
+
+    def _with_own_rules(self, step: Step) -> Step:
+        """What the national laws do not ask of the assembly, its own ordinance may."""
+        hint = OUTSIDE_68[Body.ASSEMBLY]
+        if hint not in self.duties.scope.outside_68 or self.duties.is_before_the_law:
+            return step
+        return replace(step, note="。".join(filter(None, [step.note.removesuffix("。"), hint])))
+
+    def _undecided(self, title: str, due: date | None = None) -> Step:
+        """A step that nothing is known to ask for."""
+        if self._is_closed or self.duties.is_before_the_law or (self.duties.questions and not self.duties.unsettled):
+            return self._with_own_rules(Step(title, unneeded=True))
+        return Step(title, note="報告義務に該当する場合に行います。", due=due)
+
+    def _papers(self, status: str, kinds: Collection[str], law: str) -> list[Statement]:
+        return [row for row in self.statements if row.status == status and row.kind in kinds and row.law == law]
+
+    def _sent(self, title: str, day: date, kinds: Collection[str], law: str = "") -> Step:
+        links = []
+        sent = [(row, row.sent_on) for row in self._papers(StatementStatus.ISSUED, kinds, law) if row.sent_on]
+        for row, sent_on in sent[-1:]:
+            other_day = "" if sent_on == day else f"（{month_day(sent_on)}送付）"
+            pdf = reverse("print_statement", args=[self.incident.pk, row.pk])
+            links = [
+                Link(f"発出した{PAPERS[StatementKind(row.kind)]}{other_day}", paper_url(self.incident, row)),
+                Link("PDF出力", pdf),
+            ]
+        return Step(title, done=True, note=f"{month_day(day)}送付", links=links)
+
+    def _to_send(self, title: str, note: str, kind: StatementKind, law: str = "") -> Step:
+        begun = [row for row in self.statements if (row.kind, row.law) == (kind, law) and row.stage in UNDER_WAY]
+        for row in begun[-1:]:
+            issue = reverse("issue_statement", args=[row.incident_id, row.pk]) if "draft_statement" in self.may else ""
+            shown = {"paper": PAPERS[kind], "url": row.get_absolute_url(), "issue_url": issue}
+            step = paper_step(Step(title, note=note, paper=row), row.stage, row.dispatch_key, **shown)
+            return replace(step, links=[replace(link, url=paper_url(self.incident, row)) for link in step.links])
+        if "draft_statement" not in self.may:
+            return Step(title, note=f"{note}{self._waiting}")
+        if kind == StatementKind.FINAL and self.duties.undecided:
+            note += "確報は、全ての号を判定した後に発出できます。"
+            return Step(title, note=note)
+        if drafts := self._papers(StatementStatus.DRAFT, [kind], law):
+            url = reverse("complete_statement", args=[self.incident.pk, drafts[-1].pk])
+            button = Button(f"{PAPERS[kind]}を確認して発出", url)
+            return Step(title, note=f"{note}下書きは作成済みです。", button=button, paper=drafts[-1])
+        today = format_date(self.duties.day)
+        fields = {"kind": kind, "law": law, "paper_day": today, "token": uuid.uuid4(), "lead_on": "1"}
+        button = Button(f"{PAPERS[kind]}を作成", self._url("draft_statement"), post=True, fields=fields)
+        return Step(title, note=note, button=button)

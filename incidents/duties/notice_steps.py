@@ -1,0 +1,53 @@
+"""The step for the notice to the persons, whether or not a law asks for it."""
+
+from dataclasses import replace
+
+from dispatches.steps import UNDER_WAY
+from incidents.cases.step_parts import StepParts
+from incidents.duties.steps import voluntary_notice_step
+from incidents.models import (
+    Audience,
+    StatementKind,
+    StatementStatus,
+)
+from web.steps import Step
+
+
+class NoticeSteps(StepParts):
+    def _notice(self) -> Step:
+        notice, title = self.duties.notice, "本人への通知"
+        links = self._links("電話・訪問・不達を記録", "edit_tellings", f"?audience={Audience.PERSONS}")
+        if notice.articles and (notice.is_open or notice.exemption):
+            links += self._links("通知しない場合", "exempt_notice")
+        if notice.is_partly_given:
+            return voluntary_notice_step(notice, links)
+        if notice.issued_on and not notice.is_open:
+            sent = self._sent(title, notice.issued_on, [StatementKind.NOTICE])
+            note = f"{notice.days_words}通知。{notice.remainder}{notice.exemption}"
+            return replace(sent, note=note, links=[*sent.links, *links])
+        if not notice.articles:
+            is_left_to_us = self.duties.guideline_report and not self.duties.unsettled and not self._is_closed
+            return self._guideline_notice(title) if is_left_to_us else self._unasked_notice(title)
+        if not notice.is_open:
+            return Step(title, unneeded=True, note=notice.exemption, links=links)
+        note = f"{notice.remainder}{'、'.join(notice.unexcused or notice.articles)}。状況に応じて速やかに通知します。"
+        return replace(self._to_send(title, note, StatementKind.NOTICE), links=links)
+
+    def _unasked_notice(self, title: str) -> Step:
+        """Offer the letter that no law asks for, and follow one that the office has begun."""
+        step = self._undecided(title)
+        if not step.unneeded or self._is_closed or "draft_statement" not in self.may:
+            return step
+        letters = [row for row in self.statements if row.kind == StatementKind.NOTICE]
+        is_under_way = any(row.stage in UNDER_WAY for row in letters)
+        if is_under_way or any(row.status == StatementStatus.DRAFT for row in letters):
+            step = self._to_send(title, "法令上の通知義務はありません。", StatementKind.NOTICE)
+            return replace(step, optional=not is_under_way)
+        return replace(step, links=self._links("任意で通知", "draft_statement", f"?kind={StatementKind.NOTICE}"))
+
+    def _guideline_notice(self, title: str) -> Step:
+        """Under no head the guideline leaves it to the office (別添2 4A※), so closing does not wait for it."""
+        if self.incident.tellings.as_of(self.duties.day).filter(audience=Audience.PERSONS).exists():
+            return Step(title, done=True, note="本人への連絡を記録しています。")
+        note = "各号に該当しない場合も、事故の内容等に応じて本人に連絡します。連絡するかどうかを判断してください。"
+        return replace(self._to_send(title, note, StatementKind.NOTICE), optional=True)

@@ -1,0 +1,69 @@
+"""The steps for the reports to the Commission."""
+
+from collections.abc import Iterator
+from dataclasses import replace
+
+from common.leaks import Law
+from common.wareki import month_day
+from incidents.cases.step_parts import PAPERS, StepParts
+from incidents.duties.clocks import Deadline
+from incidents.models import (
+    LEAK_REPORTS,
+    StatementKind,
+    StatementStatus,
+)
+from web.steps import Link, Step
+
+_REPORT = "個人情報保護委員会への{}"
+
+
+class ReportSteps(StepParts):
+    def _reports(self, kind: StatementKind) -> Iterator[Step]:
+        title = _REPORT.format(PAPERS[kind])
+        owed = [deadline for deadline in self.duties.deadlines if deadline.kind == kind]
+        for deadline in owed:
+            yield self._report(title if len(owed) == 1 else f"{title}（{deadline.law.label}）", deadline)
+        due = next((one.last for one in self.duties.awaited if one.kind == kind), None)
+        yield from (sent := list(self._sent_unasked(kind)))
+        is_followed_up = any(one.kind == kind for one in self.duties.follow_ups)
+        # The report under the guideline stands in for both only once no head may apply.
+        if not (owed or sent or is_followed_up) and (due or not self.duties.guideline_report):
+            step = self._undecided(title, due)
+            if kind == StatementKind.PROMPT and "draft_statement" in self.may:
+                url = f"{self._url('draft_statement')}?kind={kind}&law={self.duties.scope.laws[0]}&is_voluntary=1"
+                step = replace(step, links=[Link("任意で報告", url)])
+            yield step
+
+    def _sent_unasked(self, kind: StatementKind) -> Iterator[Step]:
+        """Reports that have left under a law that asks for none now."""
+        asking = [one.law for one in self.duties.deadlines] + [Law.MY_NUMBER] * bool(self.duties.guideline_report)
+        for law in Law:
+            days = [row.sent_on for row in self._papers(StatementStatus.ISSUED, [kind], law) if row.sent_on]
+            if days and law not in asking:
+                title = _REPORT.format(PAPERS[kind])
+                yield self._sent(title if law == Law.ACT else f"{title}（{law.label}）", max(days), [kind], law)
+
+    def _report(self, title: str, deadline: Deadline) -> Step:
+        if deadline.met_on:
+            kind = StatementKind.FINAL if deadline.is_met_by_final else deadline.kind
+            return self._sent(title, deadline.met_on, [kind], deadline.law)
+        note = f"{month_day(deadline.last)}まで{'が目安' if deadline.first else ''}。"
+        if not deadline.first and not self.incident.cause:
+            note += "原因と再発防止策の入力が必要です。"
+        return replace(self._to_send(title, note, deadline.kind, deadline.law), due=deadline.last)
+
+    def _follow_ups(self) -> Iterator[Step]:
+        for one in self.duties.follow_ups:
+            title = _REPORT.format(f"{one.label}（{one.law.label}）")
+            step = self._to_send(title, f"{one.words}について、報告していません。", one.kind, one.law)
+            yield replace(step, links=[*step.links, *self._waiver_links]) if one.can_be_waived else step
+
+    def _guideline_report(self) -> Iterator[Step]:
+        if (report := self.duties.guideline_report) is None:
+            return
+        title = _REPORT.format("報告（特定個人情報）")
+        if report.met_on:
+            yield self._sent(title, report.met_on, LEAK_REPORTS, Law.MY_NUMBER)
+        else:
+            note = "特定個人情報の漏えい等は、各号に該当しない場合も報告します。"
+            yield self._to_send(title, note, StatementKind.PROMPT, Law.MY_NUMBER)

@@ -1,0 +1,121 @@
+"""The steps for an incident's publication and its press release."""
+
+from collections.abc import Iterator
+from dataclasses import replace
+
+from django.urls import reverse
+
+from common.publication import pending_note
+from incidents.audiences.updates import public_updates
+from incidents.cases.step_parts import PAPERS, StepParts
+from incidents.models import (
+    Publication,
+    StatementKind,
+    StatementStatus,
+)
+from incidents.publication import publishing
+from incidents.publication.services.publishing import is_published
+from incidents.publication.steps import batch_wait, hold_step, hold_url
+from incidents.publication.wording import is_bare
+from web.steps import Button, Link, Step
+
+
+class PublicationSteps(StepParts):
+    @property
+    def _is_due_to_publish(self) -> bool:
+        """直ちに公表: as decided, or before a decision as the criteria say."""
+        incident, policy = self.incident, self.policy
+        if not publishing.is_undecided(incident):
+            return incident.publication == Publication.AT_ONCE and not is_published(incident)
+        return policy is not None and any(map(policy.names, self.duties.found))
+
+    @property
+    def _owes_decision(self) -> bool:
+        return self.policy is not None and publishing.is_undecided(self.incident)
+
+    def _release(self) -> Iterator[Step]:
+        """List a release that has gone out. Until then it is part of the step 公表."""
+        kind = StatementKind.PRESS_RELEASE
+        if days := [row.sent_on for row in self._papers(StatementStatus.ISSUED, [kind], "") if row.sent_on]:
+            yield self._sent(PAPERS[kind], max(days), [kind])
+
+    def _announcement(self, step: Step) -> Step:
+        """Return 公表 as its press release, whose sending also records the day of publication."""
+        if any(row.sent_on for row in self._papers(StatementStatus.ISSUED, [StatementKind.PRESS_RELEASE], "")):
+            button = self._button("公表日を登録", "publish_incident")
+            if is_bare(publishing.public_words(self.incident)):
+                button = self._button("公表する内容を入力", "decide_publication")
+            return replace(step, note="発表済みですが、公表ページには掲載していません。", button=button)
+        without_release = self._links("発表せずに公表日を登録", "publish_incident")
+        if self._is_closed:
+            fields = {"reason": "プレスリリースの作成のため"}
+            reopen = Button(
+                "対応中に戻してプレスリリースを作成", self._url("reopen_incident"), post=True, fields=fields
+            )
+            note = "直ちに公表することに決定しています。終了した事故の書類は、対応中に戻して作成します。"
+            button = reopen if "reopen_incident" in self.may else None
+            return replace(step, note=note, links=without_release, button=button)
+        release = self._to_send(
+            step.title,
+            "発表すると、概要を公表ページにも掲載します。全文の掲載は、発表後に選択します。",
+            StatementKind.PRESS_RELEASE,
+        )
+        return replace(release, is_urgent=step.is_urgent, links=[*release.links, *without_release])
+
+    def _publication(self) -> Step:
+        incident, title = self.incident, "公表"
+        if any(update.is_task for update in public_updates(incident)):
+            note = "公表した後に、事故の内容が変わりました。公表ページは、訂正を公表するまで変わりません。"
+            button = self._button("公表内容を訂正", "decide_publication")
+            return Step("公表内容の訂正", note=note, links=self._waiver_links, button=button, is_urgent=True)
+        if is_published(incident):
+            return self._published(title)
+        if incident.held_until:
+            return hold_step(incident, incident.held_until, self.duties, may_decide="decide_publication" in self.may)
+        if incident.publication == Publication.WITHHELD:
+            return Step(title, unneeded=True, note="公表しないことに決定しています。")
+        # Closing does not wait for it. Only what is due at once comes before the 確報.
+        duties, is_due = self.duties, self._is_due_to_publish
+        step = Step(
+            title,
+            optional=not is_due and (bool(duties.open_points) or (self._is_closed and not self._owes_decision)),
+            is_urgent=is_due,
+        )
+        decide = self._button("公表方法を決定", "decide_publication")
+        if changed := publishing.overtaken(incident, self.policy, self.duties):
+            return replace(step, note=f"公表方法の見直しが必要です。{changed.why}", button=decide)
+        if incident.publication == Publication.BATCH:
+            wait = batch_wait(incident, self.policy, duties.day)
+            links = [Link("一括公表", reverse("publish_batch"))] if decide and not wait else []
+            links += self._links("直ちに公表する場合", "decide_publication")
+            return replace(step, note="期間の終了後に、一括して公表します。", links=links, wait=wait)
+        if incident.publication == Publication.AT_ONCE:
+            return self._announcement(step)
+        told = publishing.suggestion(incident, self.policy, self.duties)
+        note = f"公表基準では「{told.way.label}」です。" if told and told.way else ""
+        if decide and is_due:
+            # The 確報 tells how the case is published, so this one click comes before it.
+            fields = {"publication": Publication.AT_ONCE, "public_summary": incident.public_summary}
+            at_once = Button("「直ちに公表」に決定", decide.url, post=True, fields={**fields, "lock": incident.lock})
+            links = [Link("公表を保留", hold_url(incident)), Link(decide.label, decide.url)]
+            return replace(step, note=note, links=links, button=at_once)
+        return replace(step, note=note if decide else f"{note}{self._waiting}", button=decide)
+
+    def _published(self, title: str) -> Step:
+        """Where the public reads it, or what keeps it from them."""
+        incident = self.incident
+        note = f"{incident.published_on.told()}公表"
+        if self.policy is None:
+            url = reverse("create_master", args=["publication-policies"], query={"next": incident.get_absolute_url()})
+            is_office = "reopen_incident" in self.may or "cancel_incident" in self.may
+            note += "。事故の公表の基準を登録するまで、公表ページには掲載しません。"
+            return Step(title, done=True, note=note, links=[Link("公表の基準を登録", url)] if is_office else [])
+        if (last := incident.published_on.end) is None or last > self.duties.day:
+            return Step(title, done=True, note=f"{note}。公表日の経過後に、公表ページに掲載します。")
+        note += pending_note("public_entry", "incidents", incident.token)
+        url = reverse("public_entry", args=["incidents", incident.token])
+        links = [Link("公表ページ", url)]
+        releases = self._papers(StatementStatus.ISSUED, [StatementKind.PRESS_RELEASE], "")
+        if releases and "decide_publication" in self.may:
+            links.append(Link("プレスリリースの掲載", f"{releases[-1].get_absolute_url()}#posting"))
+        return Step(title, done=True, note=note, links=links)

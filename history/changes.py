@@ -52,7 +52,7 @@ class Entry:
 
 
 # Columns that follow from the write itself; a reader wants the fields of the form.
-UNREAD_FIELDS = {"lock", "text_digest", "token", "undo_log", "coverage", "change_rows"}
+UNREAD_FIELDS = {"lock", "text_digest", "token", "undo_log", "coverage", "unaffected_coverage", "change_rows"}
 # These repeat other fields as JSON. A row's own page has the step and its reason, and only the auditor reads them.
 _SNAPSHOT_FIELDS = {"published_facts", "waived_updates"}
 

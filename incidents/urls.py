@@ -5,7 +5,7 @@ from django.urls import path
 from incidents.audiences import views as audiences
 from incidents.cases.views import case, closing, dates, log, measures, relations, similar
 from incidents.desk import views as desk
-from incidents.duties.views import duties, tellings
+from incidents.duties.views import added_items, duties, tellings
 from incidents.plain import views as plain
 from incidents.publication.views import counts, postings, publication, years
 from incidents.spreading.views import spread_answers, spreading
@@ -38,6 +38,7 @@ urlpatterns = [
         path("<int:pk>/settle/", plain.SettleIncidentView.as_view(), name="settle_incident"),
         path("<int:pk>/duties/", duties.AnswerDutiesView.as_view(), name="answer_duties"),
         path("<int:pk>/exempt-notice/", duties.ExemptNoticeView.as_view(), name="exempt_notice"),
+        path("<int:pk>/added-items/", added_items.LimitAddedItemsView.as_view(), name="limit_added_items"),
         path("<int:pk>/severity/", duties.SettleSeverityView.as_view(), name="settle_severity"),
         path("<int:pk>/close/", closing.CloseIncidentView.as_view(), name="close_incident"),
         path("<int:pk>/reopen/", case.ReopenIncidentView.as_view(), name="reopen_incident"),

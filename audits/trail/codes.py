@@ -205,6 +205,7 @@ NAMERS: dict[str, Namer] = {
     "incidents.factrecord.facts": _ISSUED,
     "incidents.factrecord.settled_cause": _ISSUED,
     "incidents.incident.published_facts": _ISSUED,
+    "incidents.incident.unaffected_coverage": _ISSUED,
     "incidents.incident.waived_updates": _by_value(
         lambda waivers: "\n".join(row["reason"] for row in waivers.values())
     ),

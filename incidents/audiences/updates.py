@@ -163,6 +163,9 @@ def _notice_updates(incident: Incident, now: Account, duties: Duties, log: Log) 
         return
     letter = log.outdated_letter(now)
     changes = owed_changes(letter.account, now, Audience.PERSONS) if letter else []
+    if duties.notice.groups.unaffected:  # those whom the added items do concern are the duty's to count
+        changes = [change for change in changes if change.name != "items"]
+        letter = letter if changes else None
     notice = log.notice_without_cause(now) if duties.notice.articles else None
     label = LABELS[Audience.PERSONS]["cause"]
     if notice and all(change.label != label for change in changes):

@@ -103,6 +103,14 @@ class StepParts:
             ]
         return Step(title, done=True, note=f"{month_day(day)}送付", links=links)
 
+    def _begun(self, title: str, note: str, kind: StatementKind, law: str = "") -> Step | None:
+        """Follow a paper that nothing asks for, if the office has begun one. It leads only once it is under way."""
+        papers = [row for row in self.statements if (row.kind, row.law) == (kind, law)]
+        is_under_way = any(row.stage in UNDER_WAY for row in papers)
+        if not is_under_way and all(row.status != StatementStatus.DRAFT for row in papers):
+            return None
+        return replace(self._to_send(title, note, kind, law), optional=not is_under_way)
+
     def _to_send(self, title: str, note: str, kind: StatementKind, law: str = "") -> Step:
         begun = [row for row in self.statements if (row.kind, row.law) == (kind, law) and row.stage in UNDER_WAY]
         for row in begun[-1:]:

@@ -21,6 +21,7 @@ class Groups:
     `is_assumed`: the count fell while some were owed, and these are taken to have left it.
     `bound`: in words, a `total` that is only an upper bound, so that `owed` is no number of persons.
     `is_gap_counted`: `gap` says no more than `owed` does.
+    `unaffected`: those among `told` who heard of fewer items, and whom the added ones do not concern.
     """
 
     total: int | None = None
@@ -34,6 +35,12 @@ class Groups:
     is_assumed: bool = False
     bound: str = ""
     is_gap_counted: bool = False
+    unaffected: int = 0
+
+    @property
+    def told_of_less(self) -> int:
+        """How many had a notice that lacks a present item, whether or not that item concerns them."""
+        return max(self.reached - self.told, 0) + self.unaffected if self.total else 0
 
     def __str__(self) -> str:
         has_earlier_notice = self.reached > self.told + self.returned + self.excused
@@ -58,8 +65,13 @@ class Groups:
         )
 
 
-def groups_of(entries: Sequence[Coverage], now: Coverage, laws: Collection[Law], *, is_bounded: bool) -> Groups:
-    """`entries`: in the order of time. `is_bounded`: the count has an upper limit, so numbers alone can meet it."""
+def groups_of(
+    entries: Sequence[Coverage], now: Coverage, laws: Collection[Law], *, is_bounded: bool, unaffected: int = 0
+) -> Groups:
+    """`entries`: in the order of time. `is_bounded`: the count has an upper limit, so numbers alone can meet it.
+
+    `unaffected`: how many need no new notice, because the added items do not concern them.
+    """
     total, groups = now.counts.get(PERSONS), Groups()
     is_numbered = any(one.reach == EXCUSED and one.recipients for one in entries)
     for one in entries:
@@ -72,10 +84,12 @@ def groups_of(entries: Sequence[Coverage], now: Coverage, laws: Collection[Law],
         most = max((entry.counts.get(PERSONS, 0) for entry in counted), default=0)
         is_assumed = bool(groups.told) and most > max(total, groups.told + groups.returned + groups.excused)
         returned = min(groups.returned, total)
-        told = min(groups.told, total - returned)
+        unaffected = max(min(unaffected, min(groups.reached, total - returned) - groups.told), 0)
+        told = min(groups.told + unaffected, total - returned)
         excused = min(groups.excused, total - returned - told)
         owed = total - returned - told - excused
-        groups = Groups(total, told, returned, excused, owed, min(groups.reached, total), is_assumed=is_assumed)
+        reached = min(groups.reached, total)
+        groups = Groups(total, told, returned, excused, owed, reached, is_assumed=is_assumed, unaffected=unaffected)
     if now.is_upper_bound:
         groups = replace(groups, bound=Total(total, now.certainty).words)
     entries = [one for one in entries if one.reach != Reach.UNDELIVERED and one.recipients != 0]

@@ -2,13 +2,11 @@
 
 from dataclasses import replace
 
-from dispatches.steps import UNDER_WAY
 from incidents.cases.step_parts import StepParts
 from incidents.duties.steps import voluntary_notice_step
 from incidents.models import (
     Audience,
     StatementKind,
-    StatementStatus,
 )
 from web.steps import Step
 
@@ -19,6 +17,8 @@ class NoticeSteps(StepParts):
         links = self._links("電話・訪問・不達を記録", "edit_tellings", f"?audience={Audience.PERSONS}")
         if notice.articles and (notice.is_open or notice.exemption):
             links += self._links("通知しない場合", "exempt_notice")
+        if notice.articles and notice.groups.told_of_less and (notice.is_open or notice.groups.unaffected):
+            links += self._links("追加した項目が一部の本人のみの場合", "limit_added_items")
         if notice.is_partly_given:
             return voluntary_notice_step(notice, links)
         if notice.issued_on and not notice.is_open:
@@ -38,11 +38,8 @@ class NoticeSteps(StepParts):
         step = self._undecided(title)
         if not step.unneeded or self._is_closed or "draft_statement" not in self.may:
             return step
-        letters = [row for row in self.statements if row.kind == StatementKind.NOTICE]
-        is_under_way = any(row.stage in UNDER_WAY for row in letters)
-        if is_under_way or any(row.status == StatementStatus.DRAFT for row in letters):
-            step = self._to_send(title, "法令上の通知義務はありません。", StatementKind.NOTICE)
-            return replace(step, optional=not is_under_way)
+        if begun := self._begun(title, "法令上の通知義務はありません。", StatementKind.NOTICE):
+            return begun
         return replace(step, links=self._links("任意で通知", "draft_statement", f"?kind={StatementKind.NOTICE}"))
 
     def _guideline_notice(self, title: str) -> Step:

@@ -22,7 +22,8 @@ class ReportSteps(StepParts):
         title = _REPORT.format(PAPERS[kind])
         owed = [deadline for deadline in self.duties.deadlines if deadline.kind == kind]
         for deadline in owed:
-            yield self._report(title if len(owed) == 1 else f"{title}（{deadline.law.label}）", deadline)
+            law = "" if len(owed) == 1 else f"（{deadline.law.label}）"
+            yield from self._with_interim_report(self._report(title + law, deadline), deadline, law)
         due = next((one.last for one in self.duties.awaited if one.kind == kind), None)
         yield from (sent := list(self._sent_unasked(kind)))
         is_followed_up = any(one.kind == kind for one in self.duties.follow_ups)
@@ -33,6 +34,18 @@ class ReportSteps(StepParts):
                 url = f"{self._url('draft_statement')}?kind={kind}&law={self.duties.scope.laws[0]}&is_voluntary=1"
                 step = replace(step, links=[Link("任意で報告", url)])
             yield step
+
+    def _with_interim_report(self, step: Step, deadline: Deadline, law: str) -> Iterator[Step]:
+        """Between the 速報 and the 確報 the office may report what is new. No law asks for it, so it is no task."""
+        kind = StatementKind.PROMPT
+        running = [other.kind for other in self.duties.running if other.law == deadline.law]
+        if deadline.kind != StatementKind.FINAL or running != [StatementKind.FINAL]:
+            yield step
+        elif begun := self._begun(_REPORT.format(f"続報{law}"), "確報の前に、任意で報告します。", kind, deadline.law):
+            yield from (begun, step)
+        else:
+            links = self._links("確報の前に続報を出す", "draft_statement", f"?kind={kind}&law={deadline.law}")
+            yield replace(step, links=[*step.links, *links])
 
     def _sent_unasked(self, kind: StatementKind) -> Iterator[Step]:
         """Reports that have left under a law that asks for none now."""

@@ -16,7 +16,7 @@ from common.wareki import format_date, month_day
 from dispatches.models import Dispatch, Status
 from incidents.duties.asking import Answer, Asked, Knowing, LawPart, Question, is_my_number_leak, knowing, part_of
 from incidents.duties.clocks import Deadline, deadlines, reference
-from incidents.duties.coverage import Coverage, coverage_of, has_grown, report_changes, report_gap
+from incidents.duties.coverage import Coverage, coverage_of, has_grown, report_changes, report_gap, unnamed
 from incidents.duties.facts import persons_of, suggest
 from incidents.duties.groups import EXCUSED, Groups, groups_of
 from incidents.duties.holders import holders_of
@@ -349,7 +349,7 @@ def _judged(
         knowing=known,
         laws=laws,
         deadlines=running,
-        notice=_notice(owed, notices, past.exemptions(incident, day, now), now, read),
+        notice=_notice(owed, notices, past.exemptions(incident, day, now), now, read, _unaffected(incident, now, owed)),
         strays=strays,
         scope=scope,
         guideline_report=None if scope.is_legacy else report,
@@ -435,8 +435,20 @@ def _notices(covered: Covered, tellings: Sequence[Telling], past: PastFacts, now
         yield row.told_on.end or row.told_on.start, past.position(row), named
 
 
+def _unaffected(incident: Incident, now: Coverage, laws: Sequence[Law]) -> int:
+    """What the office said of the added items says nothing about an item or a law that came later."""
+    if not incident.unaffected_persons or unnamed(Coverage(**incident.unaffected_coverage), now, laws):
+        return 0
+    return incident.unaffected_persons
+
+
 def _notice(
-    laws: Sequence[Law], entries: list[Entry], decisions: Sequence[Exemption], now: Coverage, read: Asked
+    laws: Sequence[Law],
+    entries: list[Entry],
+    decisions: Sequence[Exemption],
+    now: Coverage,
+    read: Asked,
+    unaffected: int,
 ) -> PersonsNotice:
     """What became of the notice that `laws` ask for. 不開示情報 excuses that of 法第68条 alone."""
     days = [on for on, _, named in entries if named.reach != Reach.UNDELIVERED]
@@ -462,6 +474,6 @@ def _notice(
         exemption=str(NoticeExemption(ground).label) if ground else "",
         measure=last.measure,
         unexcused=unexcused,
-        groups=groups_of(in_order, now, laws, is_bounded=bool(persons and persons.most)),
+        groups=groups_of(in_order, now, laws, is_bounded=bool(persons and persons.most), unaffected=unaffected),
         is_exemption_outgrown=bool(ground) and (is_identified or has_grown(last.covered, now)),
     )

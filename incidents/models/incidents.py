@@ -161,6 +161,11 @@ class Incident(CountedSaves, DepartmentScoped, TrackedModel, HasPage):
     # How often an item was added to `data_items`. Whoever was told at a lower count has not heard of them all.
     item_additions = models.PositiveIntegerField("項目を追加した回数", default=0, db_default=0, editable=False)
     item_removals = models.PositiveIntegerField("項目を除いた回数", default=0, db_default=0, editable=False)
+    # Of the persons who were told of fewer items. It holds while the items are those of `unaffected_coverage`.
+    unaffected_persons = models.PositiveIntegerField(
+        "追加した項目に該当しない本人の数", null=True, blank=True, editable=False
+    )
+    unaffected_coverage = models.JSONField("該当しないと確認した範囲", null=True, blank=True, editable=False)
     has_special_care = models.BooleanField("要配慮個人情報", null=True, blank=True)  # null: not known yet
     has_my_number = models.BooleanField("特定個人情報", null=True, blank=True)
     risks_property = models.BooleanField("財産的被害のおそれ", null=True, blank=True)

@@ -203,8 +203,6 @@ def _state(facts: Facts, spec: Spec, wording: Wording) -> str:
         damage = [_DAMAGE.get(incident.secondary_damage, ""), incident.secondary_damage_note]
         is_open = incident.is_investigated("secondary_damage") and not any(damage)
         lines += [f"二次被害：{UNKNOWN_YET}"] if is_open else damage
-    if "other" not in _keys(wording):
-        lines.append(incident.remarks)
     if harm and facts.law:
         lines.append(f"事故の態様：個人情報の{incident.harm_words}")
     return "\n".join(filter(None, lines))

@@ -73,7 +73,7 @@ _HELP = {
     "finder": "例：職員、委託先、本人、本人以外の住民。氏名は入力しません。",
     "media": "例：紙、電子メール、USBメモリ",
     "contact": "他の課を問合せ先にする場合は、課名、所在地および電話番号を併せて変更します。",
-    "other": "この事故の他の書類にも記載します。ない場合は「なし」と入力します。",
+    "other": "委員会への報告と本人への通知文の両方に記載します。ない場合は「なし」と入力します。",
     "events": "時系列で、1行に1つ入力します。",
 }
 _EVENTS_HELP = "1行に「日付 時刻 内容」。例：12月3日 午前10時 受信者から連絡"
@@ -304,8 +304,6 @@ class CompleteStatementForm(ItemsForm, CountForm, OpenItemsForm, ChoicesForm):
             folded.insert(folded.index("fact_data_items") + 1, ANSWER)
         if self.statement.law and (incident.has_private_note or incident.public_summary):
             columns.append("summary")  # in view: only the Commission reads the department's own words
-        if incident.remarks and "other" not in keys:
-            columns.append("remarks")  # in view: it was typed for another paper, and this one prints it too
         for name in ("recovery", "recovery_note", *columns):
             column = Incident._meta.get_field(name)
             options: dict[str, Any] = {"widget": area(2), "validators": column.validators}

@@ -1,4 +1,4 @@
-"""The lines that papers print for the contacts (報告・通知先): their fields, and no verb."""
+"""The lines that papers print for the contacts (報告・通知先): their fields, or a line that the office ticks."""
 
 from collections.abc import Iterator
 from copy import copy
@@ -7,12 +7,21 @@ from common.wareki import PartialDate
 from dispatches.models import Way
 from incidents.audiences.messages import COMMISSION
 from incidents.duties.standing import duties_of
-from incidents.models import ActorKind, Audience, Reach, Telling
+from incidents.models import ActorKind, Audience, Means, Reach, Telling
 from incidents.statements.facts import Facts
 from incidents.timeline import printed_rows
 from incidents.timeline.printed_rows import Entry
 
 _ADDRESSEES: dict[str, str] = {Audience.PERSONS: "対象の方", Audience.OTHER: "関係者"}
+_BY_MEANS: dict[str, str] = {
+    Means.LETTER: "{}に文書で",
+    Means.VISIT: "{}を訪問して",
+    Means.PHONE: "{}に電話で",
+    Means.MAIL: "{}に電子メールで",
+    Means.MEETING: "{}に会議で",
+    Means.WEB: "{}にホームページで",
+    Means.FORM: "{}に報告フォームで",
+}
 
 
 def offered_line(telling: Telling) -> str:
@@ -22,12 +31,12 @@ def offered_line(telling: Telling) -> str:
         addressee = COMMISSION
     if telling.persons:
         addressee += f"（{telling.persons:,}名）"
-    what = telling.get_report_kind_display() or "連絡"
     if telling.reach == Reach.UNDELIVERED:
-        what = "通知の不達"
-    maker = "" if telling.made_by == ActorKind.WARD else telling.get_made_by_display()
-    details = _labelled({"方法": telling.get_means_display(), "実施": maker})
-    return f"{addressee}への{what}（{details}）" if details else f"{addressee}への{what}"
+        return f"{addressee}への通知が不達"
+    # Never 通知: the line outlasts an added item, after which these persons no longer count as notified.
+    what = f"{telling.get_report_kind_display()}を提出" if telling.report_kind else "連絡"
+    maker = f"{telling.get_made_by_display()}が、" if telling.made_by not in ("", ActorKind.WARD) else ""
+    return maker + _BY_MEANS.get(telling.means, "{}に").format(addressee) + what
 
 
 def reported_lines(facts: Facts) -> list[str]:
@@ -40,7 +49,8 @@ def reported_lines(facts: Facts) -> list[str]:
     if groups.total:
         # Those who heard only of fewer items are among the rows above, and not among the notified.
         label = "現在の項目の通知済み" if groups.reached > groups.told + groups.returned else "通知済み"
-        lines.append(f"本人通知の状況：{label}{groups.told:,}名")
+        among = f"（追加した項目に該当しない{groups.unaffected:,}名を含む）" if groups.unaffected else ""
+        lines.append(f"本人通知の状況：{label}{groups.told:,}名{among}")
     return lines
 
 

@@ -72,6 +72,7 @@ INCIDENTS: dict[str, Rule] = {
         "報告義務の判定", {Role.CLERK: own(REPORTED), Role.HEAD: own(REPORTED), **_office(REPORTED, OPEN)}, only=EDITS
     ),
     "exempt_notice": Rule("本人通知を行わない理由の登録", _office(OPEN), only=EDITS),
+    "limit_added_items": Rule("追加した項目に該当しない本人の数の入力", _office(OPEN), only=EDITS),
     "settle_severity": Rule("重大事故の判定", _office(REPORTED, OPEN, CLOSED), needs_reason=True, only=EDITS),
     "close_incident": Rule("事故の終了", _office(OPEN), reverse="reopen_incident"),
     "settle_incident": Rule("事故の確認と終了", _office(REPORTED, OPEN), reverse="reopen_incident"),

@@ -173,6 +173,7 @@ def incidents():
         Page("link_related_incident", "kokai-tanto", [owed.pk]),
         Page("review_knowing_day", "kokai-tanto", [owed.pk]),
         Page("exempt_notice", "kokai-tanto", [owed.pk]),
+        Page("limit_added_items", "kokai-tanto", [owed.pk]),
         Page("settle_severity", "kokai-tanto", [owed.pk]),
         *[Page(f"{name}_statement", "kokai-tanto", [owed.pk, report.pk]) for name in ("copy", "complete", "issue")],
         *[

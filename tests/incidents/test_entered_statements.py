@@ -114,7 +114,7 @@ def test_a_contact_is_offered_without_the_words_of_the_department_and_printed_on
     told(incident, means="phone", persons=3)
     release = draft(incident, RELEASE)
     (form,) = opened(office, incident, f"?paper={release.pk}").xpath("//form[@id='page-form']")
-    line = "対象の方（1名）への連絡（方法：訪問、実施：委託事業者）"
+    line = "委託事業者が、対象の方（1名）を訪問して連絡"
     assert form.inputs[f"telling_{visit.pk}"].value.strip() == line
     assert not form.inputs[f"adopt_telling_{visit.pk}"].checked
     assert "相手の名称：本人の長女／内容：謝罪" in form.text_content()
@@ -295,6 +295,17 @@ def test_a_letter_that_no_law_asks_for_is_offered_and_then_followed(people):
     assert listed(people[0], incident)["本人への通知"].paper == letter
 
 
+def test_a_report_before_the_final_one_is_offered_and_then_followed(people):
+    incident = leak(**WORDED)
+    final = "個人情報保護委員会への確報"
+    offer = "確報の前に続報を出す"
+    assert offer not in [link.label for link in listed(people[0], incident)[final].links]
+    sent_off(draft(incident, PROMPT))
+    assert offer in [link.label for link in listed(people[0], incident)[final].links]
+    further = draft(incident, PROMPT)
+    assert listed(people[0], incident)["個人情報保護委員会への続報"].paper == further
+
+
 def test_words_for_the_persons_who_were_found_later_stay_in_their_letter(people):
     incident = leak(cause="確認不足", remarks="相談窓口を設けました。", **WORDED)
     sent_off(draft(incident, LETTER))
@@ -303,7 +314,7 @@ def test_words_for_the_persons_who_were_found_later_stay_in_their_letter(people)
     written(people[0], letter, text_own_words="新たに対象と分かった方にお送りしています。")
     release = draft(incident, RELEASE)
     assert ["新たに対象" in whole(paper) for paper in (letter, release)] == [True, False]
-    assert "相談窓口" in form_of(people[0], page("complete_statement", release)).inputs["fact_remarks"].value
+    assert ["相談窓口" in whole(paper) for paper in (letter, release, draft(incident, COUNCIL))] == [True, False, False]
 
 
 def test_an_approval_outlasts_the_decision_that_the_report_had_announced(people):

@@ -254,3 +254,34 @@ def test_the_page_says_whom_it_has_not_counted_and_what_it_assumes_after_the_cou
     assert "減る前" in listed(office, changed(incident, "110名分"))["本人への通知"].note
     told(changed(incident, "150名分"), 30)
     assert "減る前" not in duties(changed(incident, "110名分")).notice.remainder
+
+
+def with_an_item_added_after_the_letter():
+    incident = leak("1032名分", data_items="氏名、住所")
+    issued(complete(drafted(incident, NOTICE)), means="letter", reach="owed", persons=1032)
+    return changed(incident, "1032名分", data_items="氏名、住所、口座番号（38名のみ）")
+
+
+def test_an_item_that_concerns_only_some_is_owed_to_them_alone(office):
+    incident = with_an_item_added_after_the_letter()
+    links = {link.label: link.url for link in listed(office, incident)["本人への通知"].links}
+    url = links["追加した項目が一部の本人のみの場合"]
+    assert "1,032以下の数を入力してください" in post(office, url, persons="1033").text
+    assert numbers(incident) == (0, 0, 0, 1032)
+    assert post(office, url, persons="994").status_code == 303
+    assert numbers(incident) == (994, 0, 0, 38)
+    issued(complete(drafted(incident, NOTICE)), means="letter", reach="owed", persons=38)
+    steps = listed(office, incident)
+    assert (steps["本人への通知"].done, "本人への再通知" in steps) == (True, False)
+    incident.refresh_from_db()
+    report = texts(drafted(incident, FINAL, "act", day=TODAY))["person_response"]
+    assert report.endswith("本人通知の状況：通知済み1,032名（追加した項目に該当しない994名を含む）")
+
+
+@pytest.mark.parametrize("later", [{"data_items": "氏名、住所、口座番号、所得"}, {"has_my_number": True}])
+def test_who_was_not_concerned_by_one_item_may_be_by_the_next(office, later):
+    incident = with_an_item_added_after_the_letter()
+    post(office, reverse("limit_added_items", args=[incident.pk]), persons="994")
+    assert numbers(incident) == (994, 0, 0, 38)
+    changed(incident, "1032名分", **later)
+    assert numbers(incident) == (0, 0, 0, 1032)

@@ -104,7 +104,7 @@ FOR_COMMISSION = "only the Commission's form asks for it"
 OWN_WORDS = "the department's own words may name somebody"
 JUDGED = "the report states the heads that were judged from it"
 ADVICE = "telephone warns_of_fraud payment_means asks_deletion"
-HARM = "leakage loss damage recovery recovery_note secondary_damage secondary_damage_note remarks receivers"
+HARM = "leakage loss damage recovery recovery_note secondary_damage secondary_damage_note receivers"
 
 IN_LIST = Fields(
     shown="kind public_summary cause actor actor_note",
@@ -116,6 +116,7 @@ IN_LIST = Fields(
         FOR_COMMISSION: "finder media recipient partner department_knew_on reportable_on reportable_reason "
         "notice_exemption substitute_measure exempt_persons",
         JUDGED: "has_special_care is_wrongful",
+        "it is an item of the reports and the letter alone": "remarks",
         INTERNAL: "receipt_year receipt_serial office_knew_on filed_on reported_on owes_publication owes_updates "
         "cause_code identifiability loss_record_kept activity personal_file outsourcing provision ended_on "
         "exemption_decided_on closed_under is_serious serious_reason serious_ground publication_ground cancel_reason "
@@ -125,6 +126,7 @@ IN_LIST = Fields(
         "it decides whether and in which state the incident is public": "status publication published_on "
         "corrected_on published_facts has_private_note held_until",
         "it ends a task; test_audiences.py shows that the page stays": "waived_updates",
+        "it counts only after an added item; test_groups.py shows that": "unaffected_persons unaffected_coverage",
         "it counts only beside a blank; test_entered_statements.py shows that": "investigated",
     },
 )
@@ -136,7 +138,7 @@ IN_RELEASE = IN_LIST.but(
 )
 FOR_COUNCIL = IN_RELEASE.but(shown="department", left_out={"the council asks at its meeting": f"contact {ADVICE}"})
 IN_LETTER = IN_RELEASE.but(
-    shown="risks_property receipt_serial",
+    shown="risks_property receipt_serial remarks",
     says={"receipt_year": "年度第"},
     left_out={"others may see the heading": "public_title"},
 )

@@ -49,7 +49,7 @@ _ACTIONS = [
     "edit_incident", "accept_incident", "close_incident", "reopen_incident", "cancel_incident", "edit_timeline",
     "edit_tellings", "edit_measures", "answer_duties", "exempt_notice", "open_spread", "settle_severity",
     "draft_statement", "decide_publication", "publish_incident", "undo_incident_acceptance",
-    "undo_incident_cancellation", "word_incident",
+    "undo_incident_cancellation", "word_incident", "limit_added_items",
     "report_related_incident", "link_related_incident", "review_knowing_day",
 ]  # fmt: skip
 _TABS = {

@@ -13,7 +13,8 @@ from web.steps import Step
 
 class NoticeSteps(StepParts):
     def _notice(self) -> Step:
-        notice, title = self.duties.notice, "本人への通知"
+        notice = self.duties.notice
+        title = "本人への通知"
         links = self._links("電話・訪問・不達を記録", "edit_tellings", f"?audience={Audience.PERSONS}")
         if notice.articles and (notice.is_open or notice.exemption):
             links += self._links("通知しない場合", "exempt_notice")

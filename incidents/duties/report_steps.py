@@ -24,9 +24,9 @@ class ReportSteps(StepParts):
         for deadline in owed:
             law = "" if len(owed) == 1 else f"（{deadline.law.label}）"
             yield from self._with_interim_report(self._report(title + law, deadline), deadline, law)
-        due = next((one.last for one in self.duties.awaited if one.kind == kind), None)
+        due = next((deadline.last for deadline in self.duties.awaited if deadline.kind == kind), None)
         yield from (sent := list(self._sent_unasked(kind)))
-        is_followed_up = any(one.kind == kind for one in self.duties.follow_ups)
+        is_followed_up = any(follow_up.kind == kind for follow_up in self.duties.follow_ups)
         # The report under the guideline stands in for both only once no head may apply.
         if not (owed or sent or is_followed_up) and (due or not self.duties.guideline_report):
             step = self._undecided(title, due)
@@ -49,7 +49,9 @@ class ReportSteps(StepParts):
 
     def _sent_unasked(self, kind: StatementKind) -> Iterator[Step]:
         """Reports that have left under a law that asks for none now."""
-        asking = [one.law for one in self.duties.deadlines] + [Law.MY_NUMBER] * bool(self.duties.guideline_report)
+        asking = [deadline.law for deadline in self.duties.deadlines]
+        if self.duties.guideline_report:
+            asking.append(Law.MY_NUMBER)
         for law in Law:
             days = [row.sent_on for row in self._papers(StatementStatus.ISSUED, [kind], law) if row.sent_on]
             if days and law not in asking:
@@ -66,10 +68,10 @@ class ReportSteps(StepParts):
         return replace(self._to_send(title, note, deadline.kind, deadline.law), due=deadline.last)
 
     def _follow_ups(self) -> Iterator[Step]:
-        for one in self.duties.follow_ups:
-            title = _REPORT.format(f"{one.label}（{one.law.label}）")
-            step = self._to_send(title, f"{one.words}について、報告していません。", one.kind, one.law)
-            yield replace(step, links=[*step.links, *self._waiver_links]) if one.can_be_waived else step
+        for follow_up in self.duties.follow_ups:
+            title = _REPORT.format(f"{follow_up.label}（{follow_up.law.label}）")
+            step = self._to_send(title, f"{follow_up.words}について、報告していません。", follow_up.kind, follow_up.law)
+            yield replace(step, links=[*step.links, *self._waiver_links]) if follow_up.can_be_waived else step
 
     def _guideline_report(self) -> Iterator[Step]:
         if (report := self.duties.guideline_report) is None:

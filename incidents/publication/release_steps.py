@@ -24,7 +24,8 @@ class PublicationSteps(StepParts):
     @property
     def _is_due_to_publish(self) -> bool:
         """直ちに公表: as decided, or before a decision as the criteria say."""
-        incident, policy = self.incident, self.policy
+        incident = self.incident
+        policy = self.policy
         if not publishing.is_undecided(incident):
             return incident.publication == Publication.AT_ONCE and not is_published(incident)
         return policy is not None and any(map(policy.names, self.duties.found))
@@ -63,7 +64,8 @@ class PublicationSteps(StepParts):
         return replace(release, is_urgent=step.is_urgent, links=[*release.links, *without_release])
 
     def _publication(self) -> Step:
-        incident, title = self.incident, "公表"
+        incident = self.incident
+        title = "公表"
         if any(update.is_task for update in public_updates(incident)):
             note = "公表した後に、事故の内容が変わりました。公表ページは、訂正を公表するまで変わりません。"
             button = self._button("公表内容を訂正", "decide_publication")
@@ -75,7 +77,8 @@ class PublicationSteps(StepParts):
         if incident.publication == Publication.WITHHELD:
             return Step(title, unneeded=True, note="公表しないことに決定しています。")
         # Closing does not wait for it. Only what is due at once comes before the 確報.
-        duties, is_due = self.duties, self._is_due_to_publish
+        duties = self.duties
+        is_due = self._is_due_to_publish
         step = Step(
             title,
             optional=not is_due and (bool(duties.open_points) or (self._is_closed and not self._owes_decision)),

@@ -39,10 +39,12 @@ class Progress(ReportSteps, NoticeSteps, PublicationSteps):
             return self._while_plain()
         if "accept_incident" in self.may and is_plain(self.incident, self.duties):
             return self._plain_or_ordinary()
-        publication = self._publication()
         closing = self._closing()
+        further_words = [*self._updates(Audience.PERSONS, Audience.PRESS), self._publication()]
+        further_reports = list(self._updates(Audience.STATE))
         if self._is_closed and not closing.done:  # what the law asks for needs the reopening, so that leads
-            publication = replace(publication, optional=True)
+            further_words = [replace(step, optional=True) for step in further_words]
+            further_reports = [replace(step, optional=True) for step in further_reports]
         return [
             self._acceptance(),
             *self._of_the_department(),
@@ -55,11 +57,10 @@ class Progress(ReportSteps, NoticeSteps, PublicationSteps):
             *self._guideline_report(),
             self._notice(),
             *self._release(),
-            *self._updates(Audience.PERSONS, Audience.PRESS),
-            publication,
+            *further_words,
             *self._reports(StatementKind.FINAL),
             *self._follow_ups(),
-            *self._updates(Audience.STATE),
+            *further_reports,
             *self._council_report(),
             *subcontractor_steps(self.incident, self.may),
             *spread_steps(self.incident, self.may),

@@ -115,6 +115,7 @@ class IncidentSteps(Sending, Course):
         "contacts": {},
         "ticked": set(),
         "approved": {},
+        "issues": [],
         # These only grow, because an older paper keeps the former facts.
         "days": {OCCURRED, NOTICED, DEPARTMENT_KNEW},
         "counts": {40},
@@ -250,6 +251,7 @@ class IncidentSteps(Sending, Course):
     def issue(self, paper, **given):
         paper.refresh_from_db()
         statements.issue_statement(paper, issued_on=self.today, lock=paper.lock, **given, **self.by)
+        self.memory.issues.append(paper.pk)
 
     def approve(self, paper, is_hasty):
         """In haste a 速報 goes first; any other paper is edited after its approval, and tried."""
@@ -303,7 +305,8 @@ class IncidentSteps(Sending, Course):
 
     @step(statements_of, lambda row: is_draft(row) and row.kind == StatementKind.FINAL)
     def leave_an_item_unknown(self, paper):
-        edited_paper(paper, finder="不明（理由：確認を続けているため）")
+        if "finder" in texts(paper):  # a blind step tries any paper
+            edited_paper(paper, finder="不明（理由：確認を続けているため）")
 
     @step(
         weight=3, reach=[*Reach.values, ""], persons=[20, 280, 300], made_by=["", ActorKind.CONTRACTOR, ActorKind.WARD]
@@ -405,7 +408,10 @@ class IncidentSteps(Sending, Course):
         return [one for one in self.papers().filter(status=StatementStatus.ISSUED) if one.sent_on]
 
     def last_reports(self):
-        return {one.law: one for one in self.papers() if one.law and one.left_on}
+        """An older draft may leave after a newer one."""
+        reports = [report for report in self.papers() if report.law and report.left_on]
+        reports.sort(key=lambda report: (report.left_on, self.memory.issues.index(report.pk)))
+        return {report.law: report for report in reports}
 
     def unwithdrawn(self):
         last = self.last_reports().items()

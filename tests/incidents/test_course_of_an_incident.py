@@ -51,7 +51,7 @@ class IncidentCourse(IncidentInvariants):
         f"{FEW} edit_incident:count=40 decide_publication:way=withheld close_incident",
         f"{APOLOGY} call_the_commission draft_statement:kind=press-release tick_a_line",
         f"{REPORTS_SENT} draft_statement:kind=incident-notice issue_statement:later=True record_sending:after=1"
-        f" edit_incident:cause={CAUSES[1]} close_incident",
+        f" edit_incident:cause={CAUSES[1]} close_incident cancel_dispatch",
         f"{REPORTS_SENT} exempt_notice:persons=20 edit_tellings:persons=280 edit_tellings:reach=undelivered"
         " edit_tellings:reach=told edit_tellings:reach=returned close_incident",
         f"{REPORTS_SENT} edit_measures exempt_notice:ground=not_disclosable decide_publication:way=at_once"

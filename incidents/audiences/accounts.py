@@ -69,6 +69,8 @@ _PROGRESS = {
     (Recovery.PART.value, Recovery.ALL.value),
     (Recovery.NONE.value, Recovery.DELETED.value),
     (Recovery.PART.value, Recovery.DELETED.value),
+    (Recovery.NONE.value, Recovery.PART_DELETED.value),
+    (Recovery.PART_DELETED.value, Recovery.DELETED.value),
 }
 
 

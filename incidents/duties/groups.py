@@ -42,10 +42,26 @@ class Groups:
         """How many had a notice that lacks a present item, whether or not that item concerns them."""
         return max(self.reached - self.told, 0) + self.unaffected if self.total else 0
 
+    @property
+    def owed_again(self) -> int:
+        """Those among `owed` who have had a notice of fewer items. After a further one, nobody knows who is left."""
+        if self.told > self.unaffected or self.excused:
+            return 0
+        return max(min(self.owed, self.reached - self.told), 0)
+
+    @property
+    def remaining(self) -> dict[str, int]:
+        """By their names, the groups that are not notified and have somebody in them."""
+        numbers = {
+            "不達": self.returned,
+            "通知しない": self.excused,
+            "追加の内容が未通知": self.owed_again,
+            "未通知": self.owed - self.owed_again,
+        }
+        return {name: number for name, number in numbers.items() if number}
+
     def __str__(self) -> str:
-        has_earlier_notice = self.reached > self.told + self.returned + self.excused
-        owed = "追加の内容が未通知" if has_earlier_notice else "未通知"
-        parts = {"通知済み": self.told, "不達": self.returned, "通知しない": self.excused, owed: self.owed}
+        parts = {"通知済み": self.told, **self.remaining}
         if self.bound:
             known = {"通知済み": self.told, "不達": self.returned}
             return f"本人は{self.bound}です。" + "".join(f"{key}{count:,}人。" for key, count in known.items() if count)

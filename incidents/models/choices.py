@@ -113,5 +113,10 @@ class Recovery(models.TextChoices):
     ALL = "all", "全部回収済"
     DELETED = "deleted", "全部削除確認済"
     PART = "part", "一部回収済"
+    PART_DELETED = "part_deleted", "一部削除確認済"
     NONE = "none", "未回収"
     NOT_APPLICABLE = "not_applicable", "回収対象なし"
+
+
+# Those in which something has been recovered or deleted.
+RECOVERED = (Recovery.ALL, Recovery.DELETED, Recovery.PART, Recovery.PART_DELETED)

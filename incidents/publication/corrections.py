@@ -10,7 +10,8 @@ from history.errors import DomainError
 from history.facts import ChangedFact
 from incidents import occurrence
 from incidents.cases.figures import UNITS
-from incidents.models import Counted, Incident, IncidentDepartment, Quantity, Recovery
+from incidents.models import Counted, Incident, IncidentDepartment, Quantity
+from incidents.models.choices import RECOVERED
 from incidents.models.quantities import PERSONS, count_words, total_persons
 from incidents.publication.wording import WITH_MY_NUMBER, public_cause, public_words
 
@@ -61,7 +62,7 @@ def summary_facts(incident: Incident) -> dict[str, object]:
 def doubtful_facts(before: Mapping[str, object], now: Mapping[str, object]) -> dict[str, object]:
     """Return those of two `summary_facts` whose change can make a summary untrue, with their former values."""
     doubtful = {}
-    if now["recovery"] != before["recovery"] and now["recovery"] in (Recovery.PART, Recovery.ALL, Recovery.DELETED):
+    if now["recovery"] != before["recovery"] and now["recovery"] in RECOVERED:
         doubtful["recovery"] = before["recovery"]
     if before["has_my_number"] and now["has_my_number"] is False:
         doubtful["has_my_number"] = True

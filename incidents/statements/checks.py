@@ -32,6 +32,7 @@ from incidents.models import (
 )
 from incidents.models.statements import OWN_WORDS
 from incidents.publication.corrections import former_figure, require_present_figures
+from incidents.publication.polite_style import polite
 from incidents.publication.wording import FOR_OUTSIDE, is_bare, is_worded, public_words
 from incidents.statements import completeness, composition, form_items, joint_releases, outside
 from incidents.statements.comparison import numbers_in
@@ -162,7 +163,7 @@ def require_same_figures(statement: Statement) -> None:
     """Raise DomainError where a figure of the case was typed over in the paper, or its summary has a former one."""
     if not joint_releases.incidents_of(statement)[1:]:
         for section in statement.sections.filter(key="overview", is_removed=False):
-            require_present_figures(statement.incident, section.text)
+            require_present_figures(statement.incident, _without_recovery_note(section.text, statement.incident))
     rows = Quantity.objects.filter(incident__in=joint_releases.incidents_of(statement), is_removed=False)
     figures = set(rows.filter(counted=Counted.AFFECTED).values_list("value", flat=True))
     for section in statement.sections.filter(Q(key="lost") | Q(key__startswith="persons"), is_removed=False):
@@ -171,6 +172,11 @@ def require_same_figures(statement: Statement) -> None:
                 f"「{section}」に、事故に登録された数（{lost[0]:,}）がありません。"
                 "数は、書類ではなく事故の編集で変更してください。"
             )
+
+
+def _without_recovery_note(text: str, incident: Incident) -> str:
+    """The note tells what was done on a past day, for as many persons as were known then."""
+    return text.replace(polite(incident.recovery_note), "").replace(incident.recovery_note, "")
 
 
 def needs_wording(statement: Statement) -> bool:

@@ -33,7 +33,7 @@ from incidents.statements.contacts import contact_unit, printed_contact
 from incidents.statements.facts import Facts
 from incidents.statements.form_items import LAW, WITHDRAWN
 from incidents.statements.joint_sections import Drafted
-from incidents.statements.outside import DONE, public_lines
+from incidents.statements.outside import DONE, DONE_MARK, measure_note, public_lines
 from incidents.statements.telling_lines import reported_lines
 from incidents.timeline import printed_rows
 from incidents.timeline.printed_rows import Entry
@@ -52,6 +52,7 @@ _RECOVERY = {
     Recovery.ALL.value: "対象の個人情報は、全て回収済みです。",
     Recovery.DELETED.value: "対象の個人情報は、全て削除されたことを確認しています。",
     Recovery.PART.value: "対象の個人情報は、一部を回収済みです。",
+    Recovery.PART_DELETED.value: "対象の個人情報は、一部が削除されたことを確認しています。",
     Recovery.NONE.value: "対象の個人情報は、回収できていません。",
 }
 _ADVICE = {
@@ -96,8 +97,8 @@ def draft_jointly(all_facts: Sequence[Facts], law: str, wording: Wording) -> lis
 
 def says_the_same(drafted: str, now: str) -> bool:
     """Whether two drafts of a section tell the same. A promise that has been kept since is still true."""
-    if drafted.count(DONE) < now.count(DONE):
-        return drafted.replace(DONE, "") == now.replace(DONE, "")
+    if len(DONE_MARK.findall(drafted)) < len(DONE_MARK.findall(now)):
+        return DONE_MARK.sub("", drafted) == DONE_MARK.sub("", now)
     return drafted == now
 
 
@@ -248,11 +249,11 @@ def _lost(facts: Facts, spec: Spec, wording: Wording) -> str:
 def _measures(facts: Facts, spec: Spec, wording: Wording) -> str:
     """One a line, numbered where the layout says so: 「（１）…」."""
     mark = spec.get("mark", "")
-    done = () if facts.is_polite else facts.done_measures
-    return "\n".join(
-        mark.replace("{n}", str(number).translate(_FULL)) + text.replace("\n", "") + (DONE if text in done else "")
-        for number, text in enumerate(facts.measures, 1)
-    )
+    lines = []
+    for number, text in enumerate(facts.measures, 1):
+        note = "" if facts.is_polite else measure_note(facts, text)  # a polite line has it already
+        lines.append(mark.replace("{n}", str(number).translate(_FULL)) + text.replace("\n", "") + note)
+    return "\n".join(lines)
 
 
 def _contact(facts: Facts, spec: Spec, wording: Wording) -> str:

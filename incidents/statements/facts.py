@@ -13,6 +13,7 @@ from dispatches.models import Dispatch
 from incidents.duties import found_heads
 from incidents.duties.facts import persons_of
 from incidents.models import (
+    ActorKind,
     Audience,
     Counted,
     Incident,
@@ -51,6 +52,7 @@ class Facts:
     law: str = ""
     details: Mapping[str, str] = field(default_factory=dict)
     done_measures: Sequence[str] = ()
+    measure_makers: Mapping[str, str] = field(default_factory=dict)  # by a measure's text, its 実施者
     is_substitute_done: bool = False  # the measure that takes the place of a notice
     counts: Sequence[Quantity] = ()  # the affected figures
     kind: str = ""
@@ -93,6 +95,8 @@ def facts_of(incident: Incident, day: date) -> Facts:
         counts=[quantity for quantity in quantities if quantity.counted == Counted.AFFECTED],
         measures=[one.text for one in measures],
         done_measures=[measure.text for measure in done if not measure.is_substitute],
+        # Unless the incident is a contractor's, every reader takes the measures for the ward's own.
+        measure_makers={measure.text: measure.by_whom for measure in measures if incident.actor != ActorKind.WARD},
         is_substitute_done=any(measure.is_substitute for measure in done),
         tellings=[one for one in incident.tellings.as_of(day) if not _is_by_paper(one, day)],
         departments=[name for share in shares for name in _names(share, day)],

@@ -3,6 +3,7 @@
 A list is put into です・ます only if each of its lines can be. Otherwise all stay as typed, as the notes that they are.
 """
 
+import re
 from collections.abc import Iterator, Sequence
 from copy import copy
 from dataclasses import replace
@@ -14,6 +15,8 @@ from incidents.statements.facts import Facts
 from incidents.timeline.printed_rows import Entry
 
 DONE = "（実施済み）"  # follows a measure; the past tense would misstate a practice that goes on
+DONE_MARK = re.compile(f"{DONE}|、実施済み(?=）)")
+MEASURE_NOTE = re.compile(f"({DONE}|（実施者：.*）)$")
 MEASURES_LEAD = "再発防止策は、つぎのとおりです。"
 
 
@@ -48,8 +51,16 @@ def _measure_lines(facts: Facts) -> list[str]:
     lines = [] if is_prose else [MEASURES_LEAD]
     for text in facts.measures:
         line = _measure(text) if is_prose else f"・{text}"
-        lines.append(line + DONE if text in facts.done_measures else line)
+        lines.append(line + measure_note(facts, text))
     return lines
+
+
+def measure_note(facts: Facts, text: str) -> str:
+    """Return what follows a measure in brackets: who takes it, and whether it is done."""
+    is_done = text in facts.done_measures
+    if maker := facts.measure_makers.get(text):
+        return f"（実施者：{maker}、実施済み）" if is_done else f"（実施者：{maker}）"
+    return DONE if is_done else ""
 
 
 def as_named(facts: Facts, text: str, *, with_measures: bool) -> Facts:

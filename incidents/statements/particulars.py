@@ -6,7 +6,7 @@ from collections.abc import Iterator
 from common.municipality import localize
 from common.wareki import Precision
 from incidents import occurrence
-from incidents.models import Incident, Recipient
+from incidents.models import ActorKind, Incident, Recipient
 from incidents.models.choices import Harm, PaymentMeans
 from incidents.models.incidents import HARMS
 from incidents.models.quantities import total_persons
@@ -41,7 +41,14 @@ def occurred_words(incident: Incident) -> str:
 
 
 def days_sentence(incident: Incident) -> str:
-    """Say when it happened and when it was found."""
+    """Say when it happened and when it was found. A contractor may have found it days before the ward knew."""
+    told = incident.knew_first_on
+    if incident.actor == ActorKind.WARD or not incident.noticed_on or told.told() in ("", incident.noticed_on.told()):
+        return _occurred_and_found(incident)
+    return f"{_occurred_and_found(incident)}{localize('区が知ったのは')}、{told.told()}です。"
+
+
+def _occurred_and_found(incident: Incident) -> str:
     if incident.occurred_on.precision == Precision.DAY and incident.occurred_words == incident.noticed_on.told():
         return f"{incident.occurred_words}に発生し、同日に判明しました。"
     if occurrence.is_unknown(incident.occurred_on):

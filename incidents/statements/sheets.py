@@ -17,7 +17,7 @@ from files import issued
 from incidents.models import LEAK_REPORTS, Statement, StatementKind, StatementSection, StatementStatus, Style
 from incidents.models.statements import CHANGES, OWN_WORDS
 from incidents.statements.joint_sections import CASE, layout_key
-from incidents.statements.outside import DONE
+from incidents.statements.outside import MEASURE_NOTE
 from incidents.timeline import printed_rows
 from printing.letterhead import NO_SEAL, Letterhead
 from printing.prose.cleaning import clean
@@ -134,7 +134,8 @@ def _sections(given: Iterable[Mapping[str, str]], wording: Mapping[str, Any]) ->
 
 def _as_sentence(piece: Piece) -> Piece:
     """A short sentence of a sheet is indented as a long one is."""
-    is_sentence = piece.kind == "line" and "".join(run.text for run in piece.runs).removesuffix(DONE).endswith("。")
+    text = MEASURE_NOTE.sub("", "".join(run.text for run in piece.runs))
+    is_sentence = piece.kind == "line" and text.endswith("。")
     return replace(piece, kind="prose") if is_sentence else piece
 
 

@@ -47,10 +47,11 @@ def reported_lines(facts: Facts) -> list[str]:
     lines = [f"{row.when}　{row.text}" for row in rows]
     groups = duties_of(facts.incident, facts.day).notice.groups
     if groups.total:
-        # Those who heard only of fewer items are among the rows above, and not among the notified.
-        label = "現在の項目の通知済み" if groups.reached > groups.told + groups.returned else "通知済み"
-        among = f"（追加した項目に該当しない{groups.unaffected:,}名を含む）" if groups.unaffected else ""
-        lines.append(f"本人通知の状況：{label}{groups.told:,}名{among}")
+        # Below an upper bound nobody knows how many remain.
+        numbers = {"通知済み": groups.told} | ({} if groups.bound else groups.remaining)
+        lines.append("本人通知の状況：" + "、".join(f"{name}{number:,}名" for name, number in numbers.items()))
+    if groups.unaffected:
+        lines.append(f"当初の通知を受けた本人のうち、追加した項目に該当しない人数：{groups.unaffected:,}名")
     return lines
 
 

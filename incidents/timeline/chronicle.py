@@ -8,6 +8,7 @@ from itertools import pairwise
 from typing import Any
 
 from common.wareki import BLANK, PartialDate
+from incidents.duties.asking import knowing
 from incidents.models import Incident, Strand, TimelineEvent
 from incidents.timeline.chronicle_reading import Line
 
@@ -61,6 +62,13 @@ def shown(events: Sequence[TimelineEvent], *, on: date, known_on: PartialDate) -
         lines.append(Shown(event, _when(day, above), bool(day.start and day.start > on), is_first))
         above = day
     return lines
+
+
+def first_day(incident: Incident) -> PartialDate:
+    """Return the day from which the deadlines count. For a contractor's incident that is not the 発覚日."""
+    known = knowing(incident)
+    day = known.reportable_on or known.day
+    return PartialDate.of(day) if day and known.is_exact else incident.first_known_on
 
 
 def last_day(incident: Incident) -> PartialDate:

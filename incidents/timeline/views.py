@@ -10,7 +10,7 @@ from incidents.cases.step_parts import tab_url
 from incidents.cases.views.answering import PartActionView, PartFormView, find_incident
 from incidents.models import Incident
 from incidents.timeline import services
-from incidents.timeline.chronicle import last_day, shown
+from incidents.timeline.chronicle import first_day, last_day, shown
 from incidents.timeline.forms import EditEventForm, EnterLinesForm
 
 
@@ -18,7 +18,7 @@ def timeline_panel(request: HttpRequest, incident: Incident) -> dict[str, Any]:
     """経緯 as of the day asked, and the box for more."""
     events = list(incident.events.in_use())
     return {
-        "timeline": shown(events, on=as_of(request).day, known_on=incident.first_known_on),
+        "timeline": shown(events, on=as_of(request).day, known_on=first_day(incident)),
         "quick": EnterLinesForm(after=incident.occurred_on, auto_id="id_quick_%s"),
     }
 

@@ -36,7 +36,7 @@ from tests.tasks.ownership import of_apps, ownerless
 # The sections that quote the law, or give the municipality's address and telephone number.
 SET_WORDS = ("lead", "basis", "heads", "reporter", "where", "contact")
 DAY = re.compile(r"(?:令和(?P<year>\d+)年)?(?P<month>\d+)月(?P<day>\d+)日")
-NUMBER = re.compile(r"(?P<sum>通知済み)?(?P<number>\d[\d,]*)(?P<unit>名分|.?)")
+NUMBER = re.compile(r"(?:(?P<sum>通知済み)|(?P<rest>不達|通知しない|未通知))?(?P<number>\d[\d,]*)(?P<unit>名分|.?)")
 # Articles, the numbers of a list, and what `complete` types.
 NO_FIGURE = re.compile(r"第\d+[条項号](の\d+)?|（\d+）|03-0000-0000|6練総情")
 NOTIFIED = re.compile(r"本人通知：該当|に(続報を|文書で)?通知(しました|（|$)")
@@ -184,6 +184,8 @@ class IncidentInvariants(IncidentSteps):
         if found["sum"]:
             calls = [one.persons for one in memory.contacts.values() if is_notice(one)]
             return number <= sum(calls) + sum(persons for _, persons, _ in memory.notices.values())
+        if found["rest"]:
+            return number <= max(memory.counts)
         return number in {"名分": memory.counts, "名": memory.persons}.get(found["unit"], ())
 
     def is_a_contact(self, day, line, is_report):
@@ -205,7 +207,10 @@ class IncidentInvariants(IncidentSteps):
         """Its rows may tell of a repeated or outdated notice only beside the present total."""
         text = "\n".join(said.values())
         claimed = [number_of(found["number"]) for found in NUMBER.finditer(text) if found["sum"]]
-        if not claimed:
+        if claimed:
+            rest = [number_of(found["number"]) for found in NUMBER.finditer(text) if found["rest"]]
+            assert sum(claimed + rest) == self.memory.count, f"the groups do not add up: {text}"
+        else:
             for line in filter(NOTIFIED.search, text.splitlines()):
                 number = re.search(r"([\d,]+)名", line)
                 claimed.append(number_of(number[1]) if number else self.memory.count)

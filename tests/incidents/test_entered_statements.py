@@ -3,6 +3,7 @@
 from datetime import timedelta
 
 import pytest
+from django.core.exceptions import ValidationError
 from django.urls import reverse
 from lxml import html
 
@@ -10,9 +11,10 @@ from common.wareki import format_date
 from dispatches.services.approvals import Standing
 from history.writing import SYSTEM
 from incidents import occurrence
+from incidents.cases.services.measures import edit_measures, report_measure
 from incidents.duties.services.tellings import edit_tellings
 from incidents.models import Incident, Statement, StatementKind
-from incidents.statements.checks import finished_page
+from incidents.statements.checks import behind_the_facts, finished_page
 from incidents.statements.paper_kind import STATEMENTS
 from tests.dispatches import desk as approval
 from tests.incidents.factories import answered, edited, known
@@ -80,7 +82,7 @@ def test_a_report_gives_an_apology_as_a_contact_that_is_not_the_notice(people):
     row = "相手：本人、方法：訪問、人数：2名、実施者：委託事業者（現場責任者）、本人通知：非該当"
     for kind in (PROMPT, FINAL):
         lines = texts(draft(incident, kind))["person_response"].splitlines()
-        assert lines == [f"{format_date(TODAY)}　{row}", "本人通知の状況：通知済み0名"]
+        assert lines == [f"{format_date(TODAY)}　{row}", "本人通知の状況：通知済み0名、未通知2名"]
     assert "訪問" not in whole(draft(incident, RELEASE))
 
 
@@ -91,7 +93,8 @@ def test_a_report_counts_a_letter_with_or_without_its_line_and_not_after_a_new_i
     assert row.endswith("相手：本人、方法：通知文（郵送）、人数：7名、本人通知：該当")
     assert count == "本人通知の状況：通知済み7名"
     edited(Incident.objects.get(), "9名分", data_items="氏名、住所、口座番号", item_change="added")
-    assert texts(draft(incident, PROMPT))["person_response"].endswith("現在の項目の通知済み0名")
+    assert texts(draft(incident, PROMPT))["person_response"].endswith("通知済み0名、追加の内容が未通知7名、未通知2名")
+    assert "「送る人数の変更」" in listed(people[0], incident)["本人への通知"].note
 
 
 def test_a_release_claims_no_report_no_recovery_and_no_notice_that_nobody_ticked(people):
@@ -324,3 +327,50 @@ def test_an_approval_outlasts_the_decision_that_the_report_had_announced(people)
     approval.approved(complete(report), approval.office())
     Incident.objects.get().store_as(SYSTEM, action="decide_publication", publication="at_once")
     assert Standing.of(STATEMENTS, Statement.objects.get()).is_approved
+
+
+def contractors_slip(figures="86名分", **values):
+    """The contractor finds it four days before it tells the ward."""
+    found = str(TODAY - timedelta(days=4))
+    days = {"occurred_on": found, "noticed_on": found, "department_knew_on": str(TODAY)}
+    return edited(leak(figures, actor="contractor", **WORDED), figures, **dated(days), **values)
+
+
+def dated(days):
+    return {name: occurrence.parse(day) for name, day in days.items()}
+
+
+def test_a_contractor_may_have_apologised_before_it_told_the_ward(people):
+    incident = contractors_slip()
+    day = str(incident.noticed_on.start)
+    assert called(incident, told_on=day, persons=86, reach="", made_by="contractor").pk
+    with pytest.raises(ValidationError, match="所管課が知った日"):
+        called(incident, told_on=day, persons=86, reach="", made_by="ward")
+
+
+def test_letter_and_timeline_tell_the_day_on_which_the_ward_knew_from_the_contractors(people):
+    incident = contractors_slip()
+    today = format_date(TODAY, "weekday")
+    assert f"同日に判明しました。区が知ったのは、{today}です。" in texts(draft(incident, LETTER))["overview"]
+    event(incident, str(incident.noticed_on.start), "委託事業者が誤送信")
+    event(incident, str(TODAY), "委託事業者が区に報告")
+    (row,) = opened(people[0], incident, "?tab=timeline").xpath("//*[span='知った日（1日目）']/..")
+    assert "区に報告" in row.text_content()
+    assert "誤送信" not in row.text_content()
+
+
+def test_a_measure_of_a_contractors_incident_says_who_takes_it_and_stays_true_once_done(people):
+    incident = contractors_slip()
+    values = {"text": "配信システムを導入する。", "by_whom": "委託事業者", "due_on": TODAY}
+    measure = edit_measures(incident, values=values, on=TODAY, actor=SYSTEM)
+    letter = draft(incident, LETTER)
+    assert texts(letter)["after"] == "配信システムを導入します。（実施者：委託事業者）"
+    report_measure(measure, done_on=TODAY, on=TODAY, actor=SYSTEM)
+    assert texts(draft(incident, FINAL))["measures"].endswith("導入する。（実施者：委託事業者、実施済み）")
+    assert behind_the_facts(Statement.objects.get(pk=letter.pk)) == []
+
+
+def test_deletions_are_no_recovery_and_their_note_may_give_the_count_of_its_day(people):
+    incident = contractors_slip(recovery="part_deleted", recovery_note="受講者86人に削除を依頼した。")
+    letter = sent_off(draft(edited(incident, "94名分"), LETTER))
+    assert "一部が削除されたことを確認しています。\n受講者86人に削除を依頼しました。" in texts(letter)["overview"]

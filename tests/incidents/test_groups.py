@@ -69,7 +69,7 @@ def test_d1_a_second_notice_to_the_same_persons_adds_nobody(office):
     assert "通知済み60人、未通知60人。個人情報の保護" in listed(office, incident)["本人への通知"].note
     with refused(StillOpen, match="残りの60名分"):
         close_incident(incident, on=TODAY, actor=SYSTEM)
-    assert texts(drafted(incident, FINAL, "act", TODAY))["person_response"].endswith("通知済み60名")
+    assert texts(drafted(incident, FINAL, "act", TODAY))["person_response"].endswith("通知済み60名、未通知60名")
     # A paper's own line corrects what was said at its issue.
     line = reverse("edit_telling", args=[incident.pk, incident.tellings.last().pk])
     assert post(office, line, reach="undelivered").status_code == 422
@@ -275,7 +275,7 @@ def test_an_item_that_concerns_only_some_is_owed_to_them_alone(office):
     assert (steps["本人への通知"].done, "本人への再通知" in steps) == (True, False)
     incident.refresh_from_db()
     report = texts(drafted(incident, FINAL, "act", day=TODAY))["person_response"]
-    assert report.endswith("本人通知の状況：通知済み1,032名（追加した項目に該当しない994名を含む）")
+    assert report.endswith("通知済み1,032名\n当初の通知を受けた本人のうち、追加した項目に該当しない人数：994名")
 
 
 @pytest.mark.parametrize("later", [{"data_items": "氏名、住所、口座番号、所得"}, {"has_my_number": True}])

@@ -173,8 +173,11 @@ PUBLIC_TELLING = NO_TELLING.but(shown="public_text told_on")
 MEASURE = Fields(
     shown="text",
     says={"done_on": "（実施済み）"},
-    left_out={INTERNAL: "department by_whom due_on"},
-    steers={"it is no 再発防止策": "is_substitute"},
+    left_out={INTERNAL: "department due_on"},
+    steers={
+        "it is no 再発防止策": "is_substitute",
+        "it is printed only for a contractor's incident; test_entered_statements.py shows that": "by_whom",
+    },
 )
 NO_MEASURE = MEASURE.but(left_out={BRIEF: "text done_on"})
 

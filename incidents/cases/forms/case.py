@@ -19,7 +19,8 @@ from incidents.cases.forms.first_contact import FirstContactForm
 from incidents.cases.forms.items import ANSWER, ItemsForm
 from incidents.cases.organs import added_from_other_organ, organ_of
 from incidents.cases.services.reporting import EDITABLE
-from incidents.models import ActorKind, Counted, Incident, Recovery
+from incidents.models import ActorKind, Counted, Incident
+from incidents.models.choices import RECOVERED
 from incidents.models.incidents import HARMS
 from incidents.publication.forms.summaries import SummaryForm
 from incidents.publication.publishing import PUBLISHING
@@ -139,7 +140,7 @@ class ReportIncidentForm(FirstContactForm, IncidentForm, ConditionalForm):
         self.reveal("actor", "contract", _UNDER_CONTRACT)
         self.reveal("actor", "provision", [ActorKind.RECIPIENT])
         self.reveal("risks_property", "payment", ["yes"])
-        self.reveal("recovery", "recovery", [Recovery.ALL, Recovery.DELETED, Recovery.PART])
+        self.reveal("recovery", "recovery", list(RECOVERED))
         self.reveal("persons_told", "contact", [value for value, _ in self.fields["persons_told"].choices if value])
 
     @property

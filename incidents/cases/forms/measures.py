@@ -36,7 +36,7 @@ class MeasureForm(CaseForm):
         label="実施者",
         required=False,
         max_length=80,
-        help_text="職名（保育士Ａ、係長）。氏名は入力しないでください。",
+        help_text="職名か「委託事業者」など。氏名は入力しないでください。委託先などで発生した事故では、書類にも記載します。",
     )
     due_on = day_box("期限", required=False)
     done_on = day_box("完了日", required=False)

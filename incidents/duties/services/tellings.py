@@ -18,7 +18,7 @@ from incidents.cases.services.rows import locked, locked_row
 from incidents.cases.stamps import check_stamp
 from incidents.duties.standing import duties_of
 from incidents.keeping import LETTER
-from incidents.models import Audience, Incident, Means, Reach, Telling
+from incidents.models import ActorKind, Audience, Incident, Means, Reach, Telling
 from organization import rules
 
 TELLING_FIELDS = ("audience", "name", "told_on", "by_whom", "means", "persons", "asked", "note")
@@ -137,7 +137,10 @@ def _check(row: Telling, on: date) -> None:
     _check_commission(row)
     incident = row.incident
     told = row.told_on
-    for label, day in (("発生日", incident.occurred_on), ("所管課が知った日", incident.department_knew_on)):
+    earliest = {"発生日": incident.occurred_on}
+    if (row.made_by or incident.actor) == ActorKind.WARD:  # a contractor may apologise before it tells the ward
+        earliest["所管課が知った日"] = incident.department_knew_on
+    for label, day in earliest.items():
         if told.end and day.start and told.end < day.start:
             raise ValidationError({"told_on": f"報告・通知日（{told.text}）が、{label}（{day.text}）より前です。"})
     if told.start and told.start > on:

@@ -77,6 +77,8 @@ def completed(statement: Statement, typed: Mapping[str, Any]) -> tuple[Statement
     facts = replace(facts, incident=incident, strands=facts.strands | {Strand.COURSE: course}, measures=measures)
     if typed.get("measures_done_on"):
         facts = replace(facts, done_measures=[*facts.done_measures, *typed_measures])
+    if due_on := typed.get("measures_due_on"):
+        facts = replace(facts, measure_days={**facts.measure_days, **dict.fromkeys(typed_measures, due_on)})
     if counts := typed.get("counts"):
         affected = [Quantity(**figure._asdict()) for figure in counts.affected]
         handled = [Quantity(**figure._asdict()) for figure in counts.handled or ()]

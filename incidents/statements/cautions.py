@@ -4,7 +4,17 @@ import re
 from collections.abc import Iterator, Sequence
 
 from incidents.audiences.sequels import has_former_summary
-from incidents.models import LEAK_REPORTS, Statement, StatementKind, StatementSection, StatementStatus, Style
+from incidents.models import (
+    LEAK_REPORTS,
+    Audience,
+    Statement,
+    StatementKind,
+    StatementSection,
+    StatementStatus,
+    Strand,
+    Style,
+)
+from incidents.models.quantities import total_persons
 from incidents.models.statements import OWN_WORDS, UNKNOWN_YET
 from incidents.publication import postings
 from incidents.publication.polite_style import is_all_plain, plain_sentences
@@ -12,9 +22,10 @@ from incidents.publication.publishing import names_in
 from incidents.publication.wording import FOR_OUTSIDE, is_worded
 from incidents.statements.checks import sections_to_edit
 from incidents.statements.contacts import leavers_in, printed_contact
+from incidents.statements.facts import facts_of
 from incidents.statements.joint_releases import incidents_of
 from incidents.statements.joint_sections import CASE, layout_key
-from incidents.statements.outside import MEASURES_LEAD
+from incidents.statements.outside import MEASURES_LEAD, public_lines
 from incidents.timeline import printed_rows
 
 _PROSE = ("overview", CASE, "state", "cause", "secondary_damage", "other", OWN_WORDS)
@@ -32,6 +43,9 @@ def cautions_of(statement: Statement) -> list[str]:
     if statement.kind == StatementKind.PRESS_RELEASE:
         cautions += _about_public_page(statement)
         cautions += _about_joined_incidents(statement)
+        cautions += _about_timeline(statement)
+    if statement.law:
+        cautions += _about_contacts_made(statement)
     if any(section.key == "replaces" for section in sections) and (note := postings.replacement_note(statement)):
         cautions.append(note)
     if not statement.law and has_former_summary(statement):
@@ -65,6 +79,27 @@ def _about_joined_incidents(release: Statement) -> Iterator[str]:
     for incident in incidents_of(release)[1:]:
         if incident.has_private_note and not is_worded(incident):
             yield f"「{incident}」は、対外的な件名と概要が未入力です。その事故のページで入力してください。"
+
+
+def _about_timeline(release: Statement) -> Iterator[str]:
+    """The lines are offered unticked, so one press can leave them all out."""
+    facts = facts_of(release.incident, release.paper_day)
+    lines = facts.strands[Strand.COURSE]
+    is_asked = release.incident.has_private_note and not facts.has_unworded_lines
+    if lines and is_asked and not any(public_lines(lines)):
+        yield "経緯を1行も記載していません。記載する場合は、「対外的な件名と概要」で行にチェックを入れてください。"
+
+
+def _about_contacts_made(report: Statement) -> Iterator[str]:
+    """A contact keeps its number when the count falls, and only a person knows which of the two is right."""
+    facts = facts_of(report.incident, report.paper_day)
+    total = total_persons(facts.counts)
+    most = max((row.persons or 0 for row in facts.tellings if row.audience == Audience.PERSONS), default=0)
+    if total and total.value and most > total.value:
+        yield (
+            f"本人への連絡の人数（{most:,}名）が、本人の数（{total.value:,}名）を超えています。"
+            "誤りの場合は「報告・通知先」で改め、正しい場合は、その事情を書類に記載してください。"
+        )
 
 
 def _out_of_style(section: StatementSection) -> list[str]:

@@ -38,6 +38,7 @@ from incidents.statements import completeness, composition, form_items, joint_re
 from incidents.statements.comparison import numbers_in
 from incidents.statements.contacts import contact_on, without_leavers
 from incidents.statements.facts import Facts, facts_of
+from incidents.statements.measure_notes import says_the_same
 from incidents.statements.particulars import without_receivers
 from incidents.statements.sheets import code_of, values
 from incidents.statements.staff_names import require_no_staff_names
@@ -332,7 +333,7 @@ def behind_the_facts(statement: Statement) -> list[StatementSection]:
     now = {one.key: one.text for one in drafted_now(statement)}
     for row in sections:
         row.now = now.get(row.key, row.drafted)
-    return [row for row in sections if not composition.says_the_same(row.drafted, row.now)]
+    return [row for row in sections if not says_the_same(row.drafted, row.now)]
 
 
 @reading_once()
@@ -349,7 +350,7 @@ def no_longer_true(statement: Statement) -> list[StatementSection]:
     facts = [facts_of(incident, statement.paper_day) for incident in joint_releases.incidents_of(statement)]
     facts = [outside.as_named(one, said, with_measures=statement.kind == StatementKind.NOTICE) for one in facts]
     then = {section.key: section.text for section in drafted_from(facts, statement, wording_of(statement))}
-    return [row for row in behind if not composition.says_the_same(row.drafted, then.get(row.key, ""))]
+    return [row for row in behind if not says_the_same(row.drafted, then.get(row.key, ""))]
 
 
 def known_day(incident: Incident) -> PartialDate:

@@ -123,8 +123,8 @@ def states_a_fact(text: str) -> bool:
 
 
 def _is_required(kind: str, row: StatementSection) -> bool:
-    """A blank never holds up a 速報."""
-    return kind != StatementKind.PROMPT and is_item(kind, row)
+    """A blank never holds up a 速報, and a letter need not have anything to add."""
+    return kind != StatementKind.PROMPT and is_item(kind, row) and (kind, row.key) != (StatementKind.NOTICE, "other")
 
 
 def is_item(kind: str, row: StatementSection) -> bool:

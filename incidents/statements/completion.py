@@ -69,6 +69,7 @@ def unknown_facts(statement: Statement) -> set[str]:
         "persons": not facts.figures[Counted.AFFECTED],
         "secondary_damage": not incident.secondary_damage and not incident.secondary_damage_note,
         "contact": not incident.contact and statement.kind not in LEAK_REPORTS,  # the Commission's is the office
+        "other": not incident.remarks and statement.kind in LEAK_REPORTS,  # a letter's speaks to the persons alone
     }
     return {spec["key"] for spec in wording_of(statement)["sections"] if is_unknown.get(spec["key"])}
 

@@ -33,7 +33,8 @@ from incidents.statements.contacts import contact_unit, printed_contact
 from incidents.statements.facts import Facts
 from incidents.statements.form_items import LAW, WITHDRAWN
 from incidents.statements.joint_sections import Drafted
-from incidents.statements.outside import DONE, DONE_MARK, measure_note, public_lines
+from incidents.statements.measure_notes import DONE, measure_note
+from incidents.statements.outside import public_lines
 from incidents.statements.telling_lines import reported_lines
 from incidents.timeline import printed_rows
 from incidents.timeline.printed_rows import Entry
@@ -93,13 +94,6 @@ def draft_jointly(all_facts: Sequence[Facts], law: str, wording: Wording) -> lis
     if "overview" in all_facts[0].stored_keys:
         return joint_sections.section_by_section(drafts, titles, own_keys)
     return joint_sections.one_after_another(drafts, titles, own_keys)
-
-
-def says_the_same(drafted: str, now: str) -> bool:
-    """Whether two drafts of a section tell the same. A promise that has been kept since is still true."""
-    if len(DONE_MARK.findall(drafted)) < len(DONE_MARK.findall(now)):
-        return DONE_MARK.sub("", drafted) == DONE_MARK.sub("", now)
-    return drafted == now
 
 
 def joint_title(count: int, wording: Wording) -> str:
@@ -356,5 +350,5 @@ _DRAFTS: dict[str, Callable[[Facts, Spec, Wording], str]] = {
     "advice": _advice,
     "person_response": _person_response,
     "publication": _publication,
-    "other": lambda facts, spec, wording: facts.incident.remarks,
+    "other": lambda facts, spec, wording: facts.incident.remarks if facts.law else "",
 }

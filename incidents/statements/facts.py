@@ -53,6 +53,7 @@ class Facts:
     details: Mapping[str, str] = field(default_factory=dict)
     done_measures: Sequence[str] = ()
     measure_makers: Mapping[str, str] = field(default_factory=dict)  # by a measure's text, its 実施者
+    measure_days: Mapping[str, date | None] = field(default_factory=dict)  # likewise its 期限
     is_substitute_done: bool = False  # the measure that takes the place of a notice
     counts: Sequence[Quantity] = ()  # the affected figures
     kind: str = ""
@@ -97,6 +98,7 @@ def facts_of(incident: Incident, day: date) -> Facts:
         done_measures=[measure.text for measure in done if not measure.is_substitute],
         # Unless the incident is a contractor's, every reader takes the measures for the ward's own.
         measure_makers={measure.text: measure.by_whom for measure in measures if incident.actor != ActorKind.WARD},
+        measure_days={measure.text: measure.due_on for measure in measures},
         is_substitute_done=any(measure.is_substitute for measure in done),
         tellings=[one for one in incident.tellings.as_of(day) if not _is_by_paper(one, day)],
         departments=[name for share in shares for name in _names(share, day)],

@@ -35,7 +35,7 @@ from incidents.models.statements import NOT_STATED, OWN_WORDS, UNKNOWN_YET
 from incidents.publication.publishing import PUBLISHING, names_in
 from incidents.publication.services.publishing import is_published
 from incidents.publication.wording import MEDIA
-from incidents.statements.checks import has_letterhead, sections_to_edit, wording_of
+from incidents.statements.checks import has_letterhead, sections_to_edit
 from incidents.statements.choice_forms import LINES_HEADING, ChoicesForm
 from incidents.statements.completeness import SERVED_GAPS, UNHEADED, is_item, is_named_gap, missing_parts, states_a_fact
 from incidents.statements.completion import (
@@ -73,7 +73,7 @@ _HELP = {
     "finder": "例：職員、委託先、本人、本人以外の住民。氏名は入力しません。",
     "media": "例：紙、電子メール、USBメモリ",
     "contact": "他の課を問合せ先にする場合は、課名、所在地および電話番号を併せて変更します。",
-    "other": "委員会への報告と本人への通知文の両方に記載します。ない場合は「なし」と入力します。",
+    "other": "後の報告にも記載します。ない場合は「なし」と入力します。",
     "events": "時系列で、1行に1つ入力します。",
 }
 _EVENTS_HELP = "1行に「日付 時刻 内容」。例：12月3日 午前10時 受信者から連絡"
@@ -252,8 +252,9 @@ class CompleteStatementForm(ItemsForm, CountForm, OpenItemsForm, ChoicesForm):
             is_fact = key in self.unknown
             is_gap = section.text in ("", UNKNOWN_YET, *SERVED_GAPS)
             is_open = is_gap and (is_fact or is_item(statement.kind, section))
-            is_asked = f"text_{key}" in self.needed or is_open or section.follow_up_on or key == OWN_WORDS
-            if key == OWN_WORDS or self.choose_text(section):
+            is_own = key == OWN_WORDS or self._is_letters_own(section)
+            is_asked = f"text_{key}" in self.needed or is_open or section.follow_up_on or is_own
+            if is_own or self.choose_text(section):
                 first.add(f"text_{key}")
             if is_asked and key == "persons" and is_fact and "text_persons" not in self.data:
                 self._ask_persons()
@@ -271,6 +272,9 @@ class CompleteStatementForm(ItemsForm, CountForm, OpenItemsForm, ChoicesForm):
             if is_headed and key == "contact" and (statement.law or not statement.incident.contact):
                 first.add(self._offer_contact(section))
         return first
+
+    def _is_letters_own(self, section: StatementSection) -> bool:
+        return section.key == "other" and not self.statement.law
 
     def _ask_persons(self) -> None:
         """The count goes to the incident as a number, and the paper prints it from there."""
@@ -395,8 +399,8 @@ class CompleteStatementForm(ItemsForm, CountForm, OpenItemsForm, ChoicesForm):
             hint = f"{_FACT_HELP.get(section.key) or _HELP.get(section.key, '')}"
             is_public = section.key in ("cause", "persons") and is_published(self.statement.incident)
             hint += "公表内容の訂正が必要になります。" if is_public else ""
-        if section.key == "other" and wording_of(self.statement).get("omits_no_remarks"):
-            hint += "「なし」の場合、この項目は印刷しません。"
+        if self._is_letters_own(section):
+            hint = "この通知文だけに記載します。"
         if is_fact and section.key == "secondary_damage":
             self.fields["secondary_damage"] = forms.ChoiceField(
                 label="二次被害", choices=SecondaryDamage, required=False, widget=forms.RadioSelect

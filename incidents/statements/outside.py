@@ -3,7 +3,6 @@
 A list is put into です・ます only if each of its lines can be. Otherwise all stay as typed, as the notes that they are.
 """
 
-import re
 from collections.abc import Iterator, Sequence
 from copy import copy
 from dataclasses import replace
@@ -12,11 +11,9 @@ from common.wareki import BLANK
 from incidents.models import Strand
 from incidents.publication.polite_style import plain_sentences, polite, stays_a_note
 from incidents.statements.facts import Facts
+from incidents.statements.measure_notes import measure_note
 from incidents.timeline.printed_rows import Entry
 
-DONE = "（実施済み）"  # follows a measure; the past tense would misstate a practice that goes on
-DONE_MARK = re.compile(f"{DONE}|、実施済み(?=）)")
-MEASURE_NOTE = re.compile(f"({DONE}|（実施者：.*）)$")
 MEASURES_LEAD = "再発防止策は、つぎのとおりです。"
 
 
@@ -25,7 +22,7 @@ def for_outside(facts: Facts) -> Facts:
     if not facts.incident.has_private_note:
         return facts
     incident = copy(facts.incident)
-    for name in ("cause", "public_summary", "recovery_note", "secondary_damage_note", "remarks"):
+    for name in ("cause", "public_summary", "recovery_note", "secondary_damage_note"):
         setattr(incident, name, polite(getattr(incident, name)))
     strands = {strand: list(public_lines(lines)) for strand, lines in facts.strands.items()}
     facts = replace(facts, incident=incident, strands=strands, measures=_measure_lines(facts), is_polite=True)
@@ -53,14 +50,6 @@ def _measure_lines(facts: Facts) -> list[str]:
         line = _measure(text) if is_prose else f"・{text}"
         lines.append(line + measure_note(facts, text))
     return lines
-
-
-def measure_note(facts: Facts, text: str) -> str:
-    """Return what follows a measure in brackets: who takes it, and whether it is done."""
-    is_done = text in facts.done_measures
-    if maker := facts.measure_makers.get(text):
-        return f"（実施者：{maker}、実施済み）" if is_done else f"（実施者：{maker}）"
-    return DONE if is_done else ""
 
 
 def as_named(facts: Facts, text: str, *, with_measures: bool) -> Facts:

@@ -17,7 +17,7 @@ from files import issued
 from incidents.models import LEAK_REPORTS, Statement, StatementKind, StatementSection, StatementStatus, Style
 from incidents.models.statements import CHANGES, OWN_WORDS
 from incidents.statements.joint_sections import CASE, layout_key
-from incidents.statements.outside import MEASURE_NOTE
+from incidents.statements.measure_notes import NOTE
 from incidents.timeline import printed_rows
 from printing.letterhead import NO_SEAL, Letterhead
 from printing.prose.cleaning import clean
@@ -61,7 +61,9 @@ def context(values: Mapping[str, Any], layout: Mapping[str, Any], baseline: obje
     dated = format_date(day, wording["date"]) if day else ""
     given = [one for one in values.get("sections", ()) if one["text"].strip() or wording["keeps_empty"]]
     if wording.get("omits_no_remarks"):
-        given = [section for section in given if (section["key"], section["text"].strip()) != ("other", "なし")]
+        given = [
+            section for section in given if section["key"] != "other" or section["text"].strip() not in ("", "なし")
+        ]
     heads = [one for one in given if one["style"] == Style.HEAD]
     top = phrases["top"].replace("{date}", dated)
     found = {
@@ -134,7 +136,7 @@ def _sections(given: Iterable[Mapping[str, str]], wording: Mapping[str, Any]) ->
 
 def _as_sentence(piece: Piece) -> Piece:
     """A short sentence of a sheet is indented as a long one is."""
-    text = MEASURE_NOTE.sub("", "".join(run.text for run in piece.runs))
+    text = NOTE.sub("", "".join(run.text for run in piece.runs))
     is_sentence = piece.kind == "line" and text.endswith("。")
     return replace(piece, kind="prose") if is_sentence else piece
 

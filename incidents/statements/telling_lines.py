@@ -78,14 +78,14 @@ def _row(telling: Telling, means: str) -> Entry:
     maker = telling.get_made_by_display()
     if maker and telling.by_whom:
         maker += f"（{telling.by_whom}）"
-    as_notice = {"": "非該当", Reach.UNDELIVERED: "不達"}.get(telling.reach, "該当")
+    as_notice = {"": "通知以外の連絡", Reach.UNDELIVERED: "通知の不達"}.get(telling.reach, "本人への通知")
     values = {
         "相手": telling.name or whom,
         "方法": means,
         "人数": f"{telling.persons:,}名" if telling.persons else "",
         "実施者": maker or telling.by_whom,
         "依頼事項": telling.asked,
-        "本人通知": as_notice,
+        "区分": as_notice,
     }
     return Entry(telling.told_on, "", _labelled(values))
 

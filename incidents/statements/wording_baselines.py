@@ -35,7 +35,9 @@ def adopt_wording() -> None:
     drafts = Statement.objects.filter(status=StatementStatus.DRAFT, wording_edition__lt=WORDING_EDITION)
     for draft in drafts.filter(key__erased_at=None):
         try:
-            sections = behind_the_facts(draft) if _has_same_facts(draft) else []
+            has_same_facts = _has_same_facts(draft)  # first, because it reads when a section was last written
+            _keep_remarks(draft)
+            sections = behind_the_facts(draft) if has_same_facts else []
         except DomainError:  # it has no layout, which its own page says
             sections = []
         dispatch = of_draft(kinds.get(Statement.PAPER_KIND), draft)
@@ -49,6 +51,13 @@ def adopt_wording() -> None:
             section.save_as(SYSTEM, action="redraft_section", reason=REASON)
         draft.wording_edition = WORDING_EDITION
         draft.save_as(SYSTEM, action="redraft_section", reason=REASON)
+
+
+def _keep_remarks(draft: Statement) -> None:
+    """A letter's その他 was drafted from the incident's. Now it is the letter's own, so the text counts as typed."""
+    for section in draft.sections.filter(key="other", statement__kind=StatementKind.NOTICE).exclude(drafted=""):
+        section.drafted = ""
+        section.save_as(SYSTEM, action="redraft_section", reason=REASON)
 
 
 def _has_same_facts(draft: Statement) -> bool:

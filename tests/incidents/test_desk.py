@@ -103,7 +103,8 @@ def test_each_fact_is_typed_once_and_the_note_reaches_nobody_outside(people, cli
     asked = opened(office, incident).xpath("//main//*[starts-with(@name, 'text_') or starts-with(@name, 'blank_')]")
     assert [one.name for one in asked if not one.value.strip()] == ["text_own_words"]
     final = texts(send_off(people, incident))
-    assert (event in final["events"], final["other"], final["measures"]) == (True, deleted, f"（１）{measure}")
+    assert (event in final["events"], final["other"]) == (True, "なし")
+    assert final["measures"].startswith(f"（１）{measure}（期限：")
     assert all(one in "".join(texts(release).values()) for one in (event, deleted, KNOWN["text_cause"], "03-0000-1234"))
     assert "プレスリリースを作成" not in words(opened(office, incident))
     incident.refresh_from_db()
@@ -169,7 +170,7 @@ def test_a_letter_may_ask_its_reader_to_fill_something_in(people):
     incident = leak(public_title="誤送信", public_summary="誤送信しました。", contact="電話　1234")
     url = page("complete_statement", drafted(incident, StatementKind.NOTICE, day=TODAY))
     people[0].post(url, boxes(people[0], url) | KNOWN | {"number": "第1号", "text_other": request})
-    assert texts(issued(Statement.objects.get(), TODAY))["other"] == Incident.objects.get().remarks == request
+    assert texts(issued(Statement.objects.get(), TODAY))["other"] == request
 
 
 def test_measures_that_are_typed_into_a_paper_need_a_day(people):

@@ -14,8 +14,10 @@ from incidents import occurrence
 from incidents.cases.services.measures import edit_measures, report_measure
 from incidents.duties.services.tellings import edit_tellings
 from incidents.models import Incident, Statement, StatementKind
+from incidents.statements.cautions import cautions_of
 from incidents.statements.checks import behind_the_facts, finished_page
 from incidents.statements.paper_kind import STATEMENTS
+from incidents.statements.wording_baselines import adopt_wording
 from tests.dispatches import desk as approval
 from tests.incidents.factories import answered, edited, known
 from tests.incidents.test_desk import TODAY, _people, leak, opened
@@ -79,7 +81,7 @@ def called(incident, **values):
 def test_a_report_gives_an_apology_as_a_contact_that_is_not_the_notice(people):
     incident = leak("2名分", "rule43_1", has_special_care=True, actor="contractor", **WORDED)
     called(incident, persons=2, reach="", made_by="contractor", by_whom="現場責任者")
-    row = "相手：本人、方法：訪問、人数：2名、実施者：委託事業者（現場責任者）、本人通知：非該当"
+    row = "相手：本人、方法：訪問、人数：2名、実施者：委託事業者（現場責任者）、区分：通知以外の連絡"
     for kind in (PROMPT, FINAL):
         lines = texts(draft(incident, kind))["person_response"].splitlines()
         assert lines == [f"{format_date(TODAY)}　{row}", "本人通知の状況：通知済み0名、未通知2名"]
@@ -90,7 +92,7 @@ def test_a_report_counts_a_letter_with_or_without_its_line_and_not_after_a_new_i
     incident = leak("7名分", "rule43_1", has_special_care=True, **WORDED)
     issued(complete(draft(incident, LETTER)), TODAY, means="letter", persons=7, reach="owed")
     row, count = texts(draft(incident, PROMPT))["person_response"].splitlines()
-    assert row.endswith("相手：本人、方法：通知文（郵送）、人数：7名、本人通知：該当")
+    assert row.endswith("相手：本人、方法：通知文（郵送）、人数：7名、区分：本人への通知")
     assert count == "本人通知の状況：通知済み7名"
     edited(Incident.objects.get(), "9名分", data_items="氏名、住所、口座番号", item_change="added")
     assert texts(draft(incident, PROMPT))["person_response"].endswith("通知済み0名、追加の内容が未通知7名、未通知2名")
@@ -310,14 +312,13 @@ def test_a_report_before_the_final_one_is_offered_and_then_followed(people):
 
 
 def test_words_for_the_persons_who_were_found_later_stay_in_their_letter(people):
-    incident = leak(cause="確認不足", remarks="相談窓口を設けました。", **WORDED)
+    incident = leak(cause="確認不足", **WORDED)
     sent_off(draft(incident, LETTER))
     edited(Incident.objects.get(), "188名分")
     letter = draft(incident, LETTER)
     written(people[0], letter, text_own_words="新たに対象と分かった方にお送りしています。")
     release = draft(incident, RELEASE)
     assert ["新たに対象" in whole(paper) for paper in (letter, release)] == [True, False]
-    assert ["相談窓口" in whole(paper) for paper in (letter, release, draft(incident, COUNCIL))] == [True, False, False]
 
 
 def test_an_approval_outlasts_the_decision_that_the_report_had_announced(people):
@@ -364,13 +365,49 @@ def test_a_measure_of_a_contractors_incident_says_who_takes_it_and_stays_true_on
     values = {"text": "配信システムを導入する。", "by_whom": "委託事業者", "due_on": TODAY}
     measure = edit_measures(incident, values=values, on=TODAY, actor=SYSTEM)
     letter = draft(incident, LETTER)
+    report = draft(incident, PROMPT)
+    assert texts(report)["measures"].endswith(f"導入する。（実施者：委託事業者、期限：{format_date(TODAY)}）")
     assert texts(letter)["after"] == "配信システムを導入します。（実施者：委託事業者）"
     report_measure(measure, done_on=TODAY, on=TODAY, actor=SYSTEM)
     assert texts(draft(incident, FINAL))["measures"].endswith("導入する。（実施者：委託事業者、実施済み）")
-    assert behind_the_facts(Statement.objects.get(pk=letter.pk)) == []
+    assert [behind_the_facts(Statement.objects.get(pk=paper.pk)) for paper in (letter, report)] == [[], []]
 
 
 def test_deletions_are_no_recovery_and_their_note_may_give_the_count_of_its_day(people):
     incident = contractors_slip(recovery="part_deleted", recovery_note="受講者86人に削除を依頼した。")
     letter = sent_off(draft(edited(incident, "94名分"), LETTER))
     assert "一部が削除されたことを確認しています。\n受講者86人に削除を依頼しました。" in texts(letter)["overview"]
+
+
+def test_what_is_added_for_the_persons_and_for_the_commission_stays_apart(people):
+    incident = leak(**WORDED)
+    letter = draft(incident, LETTER)
+    assert "その他参考" not in whole(letter)
+    written(people[0], letter, text_other="お詫びのメールをお送りしています。")
+    written(people[0], draft(incident, PROMPT), text_other="職員の処分を検討している。")
+    later = [draft(incident, kind) for kind in (FINAL, RELEASE, COUNCIL)]
+    assert ["お詫びのメール" in whole(paper) for paper in (letter, *later)] == [True, False, False, False]
+    assert ["職員の処分" in whole(paper) for paper in (letter, *later)] == [False, True, False, False]
+    assert behind_the_facts(Statement.objects.get(pk=letter.pk)) == []
+
+
+def test_the_upgrade_keeps_what_a_drafted_letter_had_of_the_incidents_remarks(people):
+    remarks = "相談窓口を設けました。"
+    letter = draft(leak(remarks=remarks, **WORDED), LETTER)
+    letter.sections.get(key="other").store_as(SYSTEM, action="draft_statement", text=remarks, drafted=remarks)
+    letter.store_as(SYSTEM, action="draft_statement", wording_edition=1)
+    adopt_wording()
+    assert (texts(letter)["other"], behind_the_facts(Statement.objects.get())) == (remarks, [])
+
+
+def test_a_draft_warns_of_a_timeline_that_nobody_ticked_and_of_a_contact_with_too_many(people):
+    incident = leak("124名分", **WORDED)
+    line = event(incident, str(TODAY), "受信者の指摘で判明")
+    called(incident, persons=124, reach="")
+    assert cautions_of(draft(incident, PROMPT)) == []
+    edited(Incident.objects.get(), "121名分")
+    assert "（124名）が、本人の数（121名）を超えています" in "".join(cautions_of(draft(incident, FINAL)))
+    release = draft(incident, RELEASE)
+    for text, is_warned in (("", True), ("判明", False)):
+        line.store_as(SYSTEM, action="word_incident", public_text=text, is_worded=True)
+        assert ("経緯を1行も記載していません" in "".join(cautions_of(release))) == is_warned

@@ -103,6 +103,8 @@ BRIEF = "the list gives only what happened, when, to how many and why"
 FOR_COMMISSION = "only the Commission's form asks for it"
 OWN_WORDS = "the department's own words may name somebody"
 JUDGED = "the report states the heads that were judged from it"
+UNTIL_DONE = "it is printed until the measure is done; test_entered_statements.py shows that"
+TOLD_LATER = {"after a contractor's incident, they give the day on which the ward knew": "actor department_knew_on"}
 ADVICE = "telephone warns_of_fraud payment_means asks_deletion"
 HARM = "leakage loss damage recovery recovery_note secondary_damage secondary_damage_note receivers"
 
@@ -116,7 +118,7 @@ IN_LIST = Fields(
         FOR_COMMISSION: "finder media recipient partner department_knew_on reportable_on reportable_reason "
         "notice_exemption substitute_measure exempt_persons",
         JUDGED: "has_special_care is_wrongful",
-        "it is an item of the reports and the letter alone": "remarks",
+        "it is an item of the reports alone": "remarks",
         INTERNAL: "receipt_year receipt_serial office_knew_on filed_on reported_on owes_publication owes_updates "
         "cause_code identifiability loss_record_kept activity personal_file outsourcing provision ended_on "
         "exemption_decided_on closed_under is_serious serious_reason serious_ground publication_ground cancel_reason "
@@ -138,13 +140,14 @@ IN_RELEASE = IN_LIST.but(
 )
 FOR_COUNCIL = IN_RELEASE.but(shown="department", left_out={"the council asks at its meeting": f"contact {ADVICE}"})
 IN_LETTER = IN_RELEASE.but(
-    shown="risks_property receipt_serial remarks",
+    shown="risks_property receipt_serial",
     says={"receipt_year": "年度第"},
     left_out={"others may see the heading": "public_title"},
+    steers=TOLD_LATER,
 )
 IN_REPORT = IN_LETTER.but(
     shown="summary finder media recipient actor_note department_knew_on reportable_on reportable_reason "
-    "substitute_measure exempt_persons",
+    "substitute_measure exempt_persons remarks",
     says={"notice_exemption": "代替措置を講じる", "actor": "委託事業者", "published_on": "5月20日"},
     left_out={"it is for the persons and the press": f"public_summary contact {ADVICE}", JUDGED: "risks_property"},
     steers={"each gives the name of the 委託先": "partner outsourcing contract_version"},
@@ -191,7 +194,7 @@ def paper_variant(kind, fields, law=""):
 
 
 LISTED = of_rows(IN_LIST, QUANTITY, NO_EVENT, NO_TELLING, NO_MEASURE)
-REPORTED = of_rows(IN_REPORT, QUANTITY, EVENT, TELLING, MEASURE)
+REPORTED = of_rows(IN_REPORT, QUANTITY, EVENT, TELLING, MEASURE.but(steers={UNTIL_DONE: "due_on"}))
 LETTER = paper_variant(StatementKind.NOTICE, of_rows(IN_LETTER, NO_QUANTITY, NO_EVENT, NO_TELLING, MEASURE))
 FROM_FACTS = [
     paper_variant(StatementKind.PROMPT, REPORTED, "act"),
@@ -199,7 +202,9 @@ FROM_FACTS = [
     LETTER,
     paper_variant(
         StatementKind.PRESS_RELEASE,
-        of_rows(IN_RELEASE.but(shown="risks_property"), QUANTITY, PUBLIC_EVENT, PUBLIC_TELLING, MEASURE),
+        of_rows(
+            IN_RELEASE.but(shown="risks_property", steers=TOLD_LATER), QUANTITY, PUBLIC_EVENT, PUBLIC_TELLING, MEASURE
+        ),
     ),
     paper_variant(StatementKind.COUNCIL_REPORT, of_rows(FOR_COUNCIL, QUANTITY, EVENT, PUBLIC_TELLING, MEASURE)),
     Variant("public incident", "page:public_entry", public_entry, LISTED),

@@ -38,7 +38,9 @@ class MeasureForm(CaseForm):
         max_length=80,
         help_text="職名か「委託事業者」など。氏名は入力しないでください。委託先などで発生した事故では、書類にも記載します。",
     )
-    due_on = day_box("期限", required=False)
+    due_on = day_box(
+        "期限", required=False, help_text="委員会への報告に記載します。通知文とプレスリリースには記載しません。"
+    )
     done_on = day_box("完了日", required=False)
 
     def __init__(self, *args: Any, **kwargs: Any) -> None:

@@ -6,6 +6,7 @@ from django import forms
 
 from common.follow_ups import FollowUpField, require_answer
 from incidents.models import Incident
+from incidents.models.choices import RECOVERED
 from incidents.publication.corrections import doubtful_facts, summary_facts
 from incidents.publication.services.publishing import is_published
 from incidents.publication.wording import public_words
@@ -33,7 +34,7 @@ class SummaryForm(CaseForm):
                 "委員会への報告に記載する、つぎの「内容」も確認してください。正しくなくなる場合は、この画面で改めます。"
             )
             texts.append(f"「{incident.summary}」")
-        follows = ["recovery=all", "recovery=deleted", "recovery=part"]
+        follows = [f"recovery={recovery}" for recovery in RECOVERED]
         if incident.has_my_number:
             follows.append("has_my_number=no")
         self.fields[ANSWER] = FollowUpField("公表している概要", _CHOICES, follows, "\n".join(texts))

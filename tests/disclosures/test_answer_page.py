@@ -1,5 +1,7 @@
 """A department's answer: each document with its purpose, its originals and its own withheld parts."""
 
+from copy import copy
+
 import pytest
 from django.core.files.uploadedfile import SimpleUploadedFile
 from django.urls import reverse
@@ -123,9 +125,10 @@ def test_a_fault_is_named_at_its_field_and_nothing_is_saved(referral):
         ({"is_held": "no", "absent_reason": "廃棄した。"}, "is_held", "空欄にしてください"),
         ({"is_held": "no"}, "absent_reason", "入力してください"),
     ]
+    opened = AnswerPage(referral)
     for wrong, name, words in cases:
         with rolled_back(name):
-            page = AnswerPage(referral)
+            page = copy(opened)
             assert page.post(page.plain | {"opinion": "急ぎます。"} | wrong) == 422
             assert words in page.errors()[f"id_{name}_error"]
             assert page.form.fields["opinion"].strip() == "急ぎます。"

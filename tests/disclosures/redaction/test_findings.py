@@ -253,8 +253,7 @@ def box_around(document, *words):
     cover(document, around(box for word in words for one in hits_in(document, word) for box in one.content.boxes))
 
 
-@pytest.mark.parametrize("how", ["suggestion", "search", "box"])
-def test_a_reading_is_withheld_wherever_it_stands_once_its_name_is(built, how):
+def test_a_reading_is_withheld_wherever_it_stands_once_its_name_is(built):
     first, second, maker, checker = built
     with_original(first, maker, pdf("<p>振込先はﾐﾎﾝｻﾞﾜ･ﾁﾂﾞﾙとした。</p>"))
     reject_all(first, 2)
@@ -262,16 +261,18 @@ def test_a_reading_is_withheld_wherever_it_stands_once_its_name_is(built, how):
     submitted(first, maker)
     approve(first, checker)
     with_original(second, maker, given("3-furigana"))
-    if how == "suggestion":
-        finished(second)
-    else:
-        reject_all(second, 1)
-        (hide if how == "search" else box_around)(second, "見本沢千鶴")
-    assert (draft(first).copy.state, found(first)) == ("waiting", [("reading", "ﾐﾎﾝｻﾞﾜ･ﾁﾂﾞﾙ")])
-    assert quoted(first.case, "みほんざわ　ちづる氏の記録")
-    hide(first, "見本沢千鶴")
-    submitted(first, maker)
-    assert found(first) == []
+    for how in ("suggestion", "search", "box"):
+        with rolled_back(how):
+            if how == "suggestion":
+                finished(fresh(second))
+            else:
+                reject_all(fresh(second), 1)
+                (hide if how == "search" else box_around)(fresh(second), "見本沢千鶴")
+            assert (draft(first).copy.state, found(first)) == ("waiting", [("reading", "ﾐﾎﾝｻﾞﾜ･ﾁﾂﾞﾙ")])
+            assert quoted(fresh(first).case, "みほんざわ　ちづる氏の記録")
+            hide(fresh(first), "見本沢千鶴")
+            submitted(fresh(first), maker)
+            assert found(first) == []
 
 
 @pytest.mark.parametrize(

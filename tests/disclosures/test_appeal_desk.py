@@ -33,7 +33,6 @@ from tests.disclosures.letters import drafted, edited, issued, text, ward
 from tests.disclosures.pages import desk_form
 from tests.disclosures.standing import again
 from tests.disclosures.steps import ON, documented, executed, name_withheld, notified
-from tests.disclosures.test_desk import BLANKS
 from tests.dispatches import desk as papers
 from tests.dispatches.desk import TODAY, browser, dispatch_of
 from tests.home.dashboards import tasks
@@ -138,31 +137,42 @@ def test_a_partly_allowed_appeal_recites_its_hearing_and_has_two_joint_approvals
         page = desk(w, w.head)
         shown = html.fromstring(page.text).xpath("//*[@id='paper']//article/@aria-label")
         assert all(title in label for title, label in zip(titles, shown, strict=True))
-        press(page)
+        assert post(page).status_code == 303
         rows = next(iter(inbox_of(w.people.clerk, TODAY))).rows
         (task,) = [row.task for row in rows if row.source.code in ("appeals", "papers_to_send")]
         assert titles[0] in task.verb + task.title
-        return desk(w)
 
-    press(desk(w), {"answer": "第三者の情報である。"}, number="第1号", **SUBMIT)
-    page = press(approve("弁明書"), **SENT)
+    def submit_two(kind, first_number, second_number):
+        first = edited(drafted(again(w.case), kind, TODAY), number=first_number)
+        _, second = draft_companions(first, actor=SYSTEM)
+        papers.submitted(edited(second, number=second_number), w.people)
+
+    def send(*kinds):
+        for kind in kinds:
+            letter = letter_of(w, kind)
+            letters.issue_letter(letter, lock=letter.lock, **BY)
+
+    # test_desk_costs.py writes and sends each of these papers at the desk.
+    post(desk(w), {"answer": "第三者の情報である。"}, number="第1号", **SUBMIT)
+    approve("弁明書")
+    send(LetterKind.DEFENCE)
     assert "棄却する" in text(letter_of(w, LetterKind.DEFENCE), "purport")
-    page = press(follow(page, "口頭意見陳述の申立てがあった"))
+    page = press(follow(desk(w), "口頭意見陳述の申立てがあった"))
     page = press(page, due_on=TODAY + DAY)
     page = press(follow(page, "反論書が届いた"), note="所見は本人に説明済みである。")
-    page = press(follow(page, "口頭意見陳述を実施した"), note="同席者は実の姉である。")
-    press(press(page, number="第2号", **NEXT), number="第3号", **SUBMIT)
-    page = press(press(approve("諮問書", "諮問について"), **SENT), **SENT)
+    post(follow(page, "口頭意見陳述を実施した"), note="同席者は実の姉である。")
+    submit_two(LetterKind.CONSULTATION, "第2号", "第3号")
+    approve("諮問書", "諮問について")
+    send(LetterKind.CONSULTATION, LetterKind.CONSULTATION_TOLD)
     assert text(letter_of(w, LetterKind.CONSULTATION_TOLD), "consulted_on") == format_date(TODAY)
-    press(
-        follow(page, "答申が届いた"), number="答申第12号", part_0="kept", part_1="opened", summary="所見は事実である。"
-    )
+    form = w.clerk.get(reverse("report_appeal", args=[w.case.pk, w.appeal.pk]))
+    post(form, number="答申第12号", part_0="kept", part_1="opened", summary="所見は事実である。")
     tell(w, TODAY, "conclusion_told_on")
-    page = press(desk(w), ruling="as_advised")
-    press(press(page, number="第4号", **NEXT), number="第5号", **BLANKS, **SUBMIT)
-    page = approve("裁決書", "部分開示")
+    post(desk(w), ruling="as_advised")
+    submit_two(LetterKind.RULING, "第4号", "第5号")
+    approve("裁決書", "部分開示")
     assert "送達されるまで" in why_not_executable(again(w.case).outcomes.get(), TODAY)
-    press(press(page, **SENT), **SENT)
+    send(LetterKind.RULING, LetterKind.DECISION)
 
     ruling = letter_of(w, LetterKind.RULING)
     assert all(words in text(ruling, "course") for words in ("反論書の提出", "口頭意見陳述を実施", "終結"))
@@ -174,7 +184,8 @@ def test_a_partly_allowed_appeal_recites_its_hearing_and_has_two_joint_approvals
     assert ("同席者の氏名" in text(notice, "withheld"), "所見" in text(notice, "withheld")) == (True, False)
     assert (effective_on(appeal_of(w)), w.case.outcomes.count()) == (TODAY, 1)
     assert (len(tasks(w.people.clerk, "requests_to_finish")), tasks(w.people.clerk, "appeals")) == (1, [])
-    assert not any(words in desk(w).text for words in ("効力が生じました", "効力の発生"))
+    page = desk(w)
+    assert not any(words in page.text for words in ("効力が生じました", "効力の発生"))
     executed(again(w.case).outcomes.get(), fee=0, executed_on=TODAY, **BY)
     course_of_events = ["開示の実施", "審査請求の受付", "裁決に基づく開示の実施"]
     finished = [step.title for step in steps_of(again(w.case), (), TODAY) if step.done]

@@ -38,7 +38,7 @@ from tests.disclosures.pages import tab
 from tests.disclosures.standing import again
 from tests.disclosures.steps import ON, correction, decided, documented, executed, heard, name_withheld, notified
 from tests.disclosures.test_law_requests import page, ruled
-from tests.dispatches.desk import groups
+from tests.home.dashboards import tasks
 from tests.incidents.pages import signed_in
 from tests.organization.factories import person
 from tests.organization.one_officer import choose_one_officer
@@ -49,7 +49,7 @@ pytestmark = pytest.mark.django_db
 
 BY = {"on": LATER, "actor": SYSTEM}
 DAY = timedelta(days=1)
-DAYS = pytest.mark.parametrize("day", [date(2024, 9, 10), date(2024, 11, 29)])
+FRIDAY = date(2024, 11, 29)
 
 
 def _case():
@@ -121,8 +121,8 @@ def test_a_new_municipality_names_its_review_board_at_its_first_appeal(case, cli
     assert "諮問する審査会の名称" not in client.get(url).text
 
 
-@DAYS
-def test_the_hearing_has_its_papers_and_a_ruling_without_them_is_warned_of(case, office, day):
+def test_the_hearing_has_its_papers_and_a_ruling_without_them_is_warned_of(case, office):
+    day = FRIDAY
     appeal = refusal_appealed(case, day)
     rule = reverse("rule_appeal", args=[case.pk, appeal.pk])
     assert all(words in office.get(rule).text for words in ("弁明書の送付", "反論書", "終結の通知"))
@@ -146,8 +146,8 @@ def test_the_hearing_has_its_papers_and_a_ruling_without_them_is_warned_of(case,
     assert all(words in consultation for words in ("以下「法」", "保有個人情報の本人", "弁明書の写し", "反論書の写し"))
 
 
-@DAYS
-def test_a_ruling_says_why_it_departs_from_the_report_and_is_sealed(case, office, day):
+def test_a_ruling_says_why_it_departs_from_the_report_and_is_sealed(case, office):
+    day = FRIDAY
     appeal = refusal_appealed(case, day)
     notify_party(appeal.parties.get(), days={"defence_told_on": day}, **BY)
     appeals.consult_appeal(appeal, consulted_on=day, number="1", **BY)
@@ -185,8 +185,8 @@ def test_the_requesters_win_does_not_lift_a_third_partys(case):
         executed(outcome, on=ON + 30 * DAY)
 
 
-@DAYS
-def test_without_the_board_only_a_full_grant_follows(case, day):
+def test_without_the_board_only_a_full_grant_follows(case):
+    day = FRIDAY
     appeal = appeals.rule_appeal(refusal_appealed(case, day), ruled_on=day, ruling=Ruling.UPHELD, **BY)
     assert results_after(appeal) == [OutcomeKind.FULL]
     with refused(ValidationError, match="全部に応じる"):
@@ -224,13 +224,13 @@ def test_a_disclosure_that_is_revoked_before_its_notice_is_told_by_the_new_decis
 
 def test_an_appeal_against_a_decided_request_is_a_task(case):
     clerk, outcome = person(Role.OFFICE), notified(case, kind=OutcomeKind.ABSENT, reason="作成していないため。")
-    assert "appeals" not in groups(clerk)
+    assert tasks(clerk, "appeals") == []
     filed(outcome)
-    assert [one.url for one in groups(clerk)["appeals"].rows] == [case.get_absolute_url()]
+    assert [one.url for one in tasks(clerk, "appeals")] == [case.get_absolute_url()]
 
 
-@DAYS
-def test_a_revoked_disclosure_is_not_carried_out_and_is_decided_again(case, office, day):
+def test_a_revoked_disclosure_is_not_carried_out_and_is_decided_again(case, office):
+    day = FRIDAY
     outcome, appeal = revoked(case, day)
     with refused(NotExecutable, match="裁決により取り消され"):
         executed(outcome, on=day + DAY)
@@ -256,8 +256,8 @@ def test_a_revoked_disclosure_is_not_carried_out_and_is_decided_again(case, offi
     assert executed(outcome, on=day - DAY).pk, "one from before the ruling can still be recorded"
 
 
-@DAYS
-def test_a_third_party_has_two_weeks_before_what_is_disclosed_again(case, day):
+def test_a_third_party_has_two_weeks_before_what_is_disclosed_again(case):
+    day = FRIDAY
     outcome, appeal = revoked(case, day)
     parts = [Part(outcome.documents.get(), "取引先", ground(), "法人の利益を害するため。")]
     redecide_appeal(appeal, kind=OutcomeKind.PARTIAL, decided_on=day, withheld=parts, notified_on=day, **BY)

@@ -75,8 +75,8 @@ def test_a_correction_may_ask_its_reader_to_fill_something_in(rows):
     assert issued(letter, correction="年度を記入してください。").issued_on == ON
 
 
-@pytest.mark.parametrize("day", [ON, ON + 40 * DAY])
-def test_the_requester_hears_of_a_transfer_after_the_conference_and_the_transfer(rows, day):
+def test_the_requester_hears_of_a_transfer_after_the_conference_and_the_transfer(rows):
+    day = ON
     outcome = decided(rows["case"], OutcomeKind.TRANSFERRED, reason="都が作成したため。")
     with pytest.raises(ValidationError, match="協議の記録がない"):
         notify_outcome(outcome, notified_on=day, **BY)

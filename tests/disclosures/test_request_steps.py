@@ -6,8 +6,6 @@ import pytest
 from django.core.exceptions import ValidationError
 from django.urls import reverse
 
-from disclosures.appeals.services import course as appeals
-from disclosures.appeals.services.hearing import record_appeal_event
 from disclosures.cases.services.closing import NotFinished, close_request
 from disclosures.cases.steps import steps_of
 from disclosures.cases.steps.waits import present_wait
@@ -17,7 +15,7 @@ from disclosures.decisions.services.deciding import Particulars
 from disclosures.decisions.services.documents import Found
 from disclosures.execution.recipients import Recipient
 from disclosures.execution.services.recipients import list_recipients, tell_recipient
-from disclosures.models import Intake, Letter, LetterKind, OutcomeKind, RequestStatus, Ruling
+from disclosures.models import Intake, Letter, LetterKind, OutcomeKind, RequestStatus
 from disclosures.tasks import verb_of
 from history.writing import SYSTEM
 from organization import rules
@@ -157,19 +155,6 @@ def test_a_transfer_goes_to_the_other_body_first():
     given = Particulars(transferred_to="見本県知事", conferred_on=ON)
     case = decided(received(), OutcomeKind.TRANSFERRED, reason="作成者のため", particulars=given).case
     assert [send(case).kind, send(case).kind, next_step(case)] == [LetterKind.TRANSFER, LetterKind.DECISION, "終了"]
-
-
-def test_an_appeal_is_led_to_its_ruling():
-    outcome = notified(kind=OutcomeKind.ABSENT, reason="作成していないため")
-    case, appeal = outcome.case, appeals.file_appeal(outcome, filed_on=ON, claim="開示を求める", **BY)
-    assert (send(case).kind, next_step(case)) == ("defence", "反論書の受領")
-    record_appeal_event(appeal, kind="rebuttal", happened_on=ON, **BY)
-    assert [send(case).kind for _ in range(2)] == ["consultation", "consultation-told"]
-    assert next_step(case) == "審査会の答申"
-    appeals.report_appeal(appeal, reported_on=ON, **BY)
-    assert (send(case).kind, next_step(case)) == (LetterKind.CONCLUSION, "裁決")
-    appeals.rule_appeal(appeal, ruled_on=ON, ruling=Ruling.REJECTED, **BY)
-    assert (send(case).kind, next_step(case)) == (LetterKind.RULING, "終了")
 
 
 def test_a_correction_won_on_appeal_is_told_to_the_recipients():

@@ -38,7 +38,7 @@ from tests.disclosures.letters import drafted, edited, text, ward
 from tests.disclosures.pages import whole_page
 from tests.disclosures.standing import again
 from tests.disclosures.steps import asked, decided, executed, heard
-from tests.dispatches.desk import approved, browser, choose, dispatch_of, groups, office
+from tests.dispatches.desk import approved, browser, choose, dispatch_of, office
 from tests.home.dashboards import tasks
 from tests.incidents.pages import boxes
 from tests.organization.factories import DepartmentFactory
@@ -281,7 +281,7 @@ def test_a_returned_decision_is_sent_again_to_the_new_address_and_its_days_run_f
     assert post(clerk, "record_return", key).status_code == 303
     for url in (first.get_absolute_url(), reverse("dispatch_list")):
         assert "令和9年1月25日送付、令和9年2月1日返戻" in clerk.get(url).text
-    assert groups(desk.clerk)["papers_to_send"].rows[0].state[1] == "返戻"
+    assert tasks(desk.clerk, "papers_to_send")[0].state[1] == "返戻"
     assert (awaited_executions(again(case)), remind_request_ends(day(2, 18))) == ([], 0)
     with refused(AlreadySent):
         remove_outcome(case.outcomes.get(), reason="誤り", actor=SYSTEM)
@@ -327,7 +327,7 @@ def test_a_returned_letter_that_is_not_sent_again_was_still_posted(desk):
 def test_nobody_is_asked_to_send_a_letter_to_the_dead(desk):
     case, dispatch = desk.case, returned_decision(desk.case)
     record_death(again(case), death_known_on=day(2, 2), **by(day(2, 2)))
-    task = groups(desk.clerk)["papers_to_send"].rows[0]
+    task = tasks(desk.clerk, "papers_to_send")[0]
     assert (task.button, task.detail) == ("書類を確認", "本人死亡")
     assert current(steps_of(again(case), RULES, day(2, 2))).title == "書類の取消し（決定通知書）"
     cancel_dispatch(dispatch, reason="本人の死亡のため", **by(day(2, 2)))
@@ -381,7 +381,11 @@ def test_the_deadline_runs_until_a_decision_or_a_transfer_has_left(desk, clerk_o
     def overdue():
         pages = [clerk.get(url).text for url in (reverse("request_list"), case.get_absolute_url())]
         with rolled_back():
-            return ["超過" in page for page in pages], "requests" in groups(desk.clerk), remind_request_ends(day(2, 22))
+            return (
+                ["超過" in page for page in pages],
+                bool(tasks(desk.clerk, "requests")),
+                remind_request_ends(day(2, 22)),
+            )
 
     assert overdue() == ([True, True], True, 1)
     issue(written(case, kind, day(2, 22)), day(2, 22))

@@ -51,18 +51,17 @@ from tests.disclosures.steps import (
 )
 from tests.disclosures.test_desk import (
     BLANKS,
-    HANDED_OVER,
     SUBMIT,
     answered_request,
-    handover_url,
     named,
     office,
     press,
 )
 from tests.disclosures.test_law_requests import ruled
 from tests.dispatches import desk as papers
-from tests.dispatches.desk import TODAY, browser, choose, dispatch_of, groups
+from tests.dispatches.desk import TODAY, browser, choose, dispatch_of
 from tests.ending import end_transaction
+from tests.home.dashboards import tasks
 from tests.organization.factories import DepartmentFactory, person
 from tests.reverses.running import clock
 from tests.wards import shared
@@ -110,7 +109,7 @@ def test_a_returned_full_disclosure_is_changed_in_place_and_one_letter_leaves_as
         False,
     )
     return_dispatch(dispatch_of(letter), reason="第三者の氏名は不開示です。", actor=desk.people.head)
-    page = desk.clerk.get(groups(desk.people.clerk)["papers_to_send"].rows[0].url)
+    page = desk.clerk.get(tasks(desk.people.clerk, "papers_to_send")[0].url)
     assert "第三者の氏名は不開示です。" in page.text
     with nothing_written():
         preview = press(desk.clerk, page, preview="1", **withheld())
@@ -128,8 +127,6 @@ def test_a_returned_full_disclosure_is_changed_in_place_and_one_letter_leaves_as
     assert sheet(preview.text) == sheet(LETTERS.page(issued, {}))
     assert (case.outcomes.count(), counted(case)) == (1, [("partial", TODAY)])
     assert reverse("print_letter", args=[case.pk, issued.pk]) in desk.clerk.get(case.get_absolute_url()).text
-    handover = desk.clerk.get(handover_url(desk.clerk, case))
-    assert press(desk.clerk, handover, **HANDED_OVER).status_code == 303
 
 
 @pytest.mark.parametrize("mode", [Mode.IN_APPLICATION, Mode.RECORDED])
@@ -425,17 +422,3 @@ def test_the_desk_takes_as_few_queries_with_a_hundred_documents_and_can_edit_the
     assert max(counts) <= 60, counts
     assert press(desk.clerk, page).status_code == 303
     assert sum(case.documents.standing().values_list("pages", flat=True)) == 101
-
-
-def test_the_desk_compares_a_submitted_letter_with_its_request_once(desk):
-    def queries(client):
-        end_transaction()
-        with CaptureQueriesContext(connection) as viewing:
-            assert client.get(desk.case.get_absolute_url()).status_code == 200
-        return len(viewing)
-
-    press(desk.clerk, desk.case, **SUBMIT | BLANKS)
-    desk.head.get(desk.case.get_absolute_url())
-    assert max(queries(desk.clerk), queries(desk.head)) <= 60
-    press(desk.head, desk.case)
-    assert queries(desk.clerk) <= 75

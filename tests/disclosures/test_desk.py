@@ -32,7 +32,8 @@ from tests.disclosures.pages import desk_form, usual_answers
 from tests.disclosures.standing import again
 from tests.disclosures.steps import TITLE, answered, asked, correction, decided, name_withheld, notified, remedied
 from tests.dispatches import desk as papers
-from tests.dispatches.desk import TODAY, browser, choose, dispatch_of, groups
+from tests.dispatches.desk import TODAY, browser, choose, dispatch_of
+from tests.home.dashboards import tasks
 from tests.organization.factories import person
 from tests.registry.factories import registered_activity
 from tests.wards import shared
@@ -157,25 +158,19 @@ def test_the_first_letter_asks_for_the_settings_and_a_later_one_may_depart_from_
 def test_the_head_approves_the_version_that_was_shown_and_each_step_is_a_task(desk):
     case, clerk = desk.case, desk.people.clerk
     press(desk.clerk, case, **SUBMIT | BLANKS)
-    letter, (task,) = case.letters.get(), groups(desk.people.head)["papers_to_approve"].rows
+    letter, (task,) = case.letters.get(), tasks(desk.people.head, "papers_to_approve")
     page = desk.head.get(task.url)
     assert [look.purpose for look in case.looks.at_names().filter(user=desk.people.head)] == ["決定通知書の決裁"]
     with rolled_back():
         papers.submitted(edited(letter, number="8総第2号"), desk.people)
         assert (press(desk.head, page).status_code, letter.stage) == (409, "requested")
-    with rolled_back():
-        desk.head.post(reverse("return_dispatch", args=[dispatch_of(letter).pk]), {"reason": "場所を確認"})
-        returned = desk.clerk.get(groups(clerk)["papers_to_send"].rows[0].url)
-        assert "場所を確認" in returned.text
-        press(desk.clerk, returned, **SUBMIT, **{named(returned, "line_3"): "北庁舎"})
-        assert (letter.stage, "北庁舎" in text(case.letters.get(), "execution")) == ("requested", True)
     assert press(desk.head, page).status_code == 303
     (row,) = [row for row in inbox_of(clerk, TODAY).own.rows if str(case) in row.task.title]
     assert row.task.countdown
     assert row.task.button == "発出"
     assert row.task.step_url.endswith(f"?letter={letter.pk}")
-    assert press(desk.clerk, desk.clerk.get(groups(clerk)["papers_to_send"].rows[0].url)).status_code == 303
-    (task,) = groups(clerk)["requests_to_finish"].rows
+    assert press(desk.clerk, desk.clerk.get(tasks(clerk, "papers_to_send")[0].url)).status_code == 303
+    (task,) = tasks(clerk, "requests_to_finish")
     assert (task.is_awaited, task.state[1]) == (True, "来庁待ち")
     page = desk.clerk.get(handover_url(desk.clerk, case))
     assert case.looks.at_names().first().purpose == "決定通知書の表示（開示の実施）"

@@ -42,7 +42,8 @@ from tests.disclosures.pages import tab, whole_page
 from tests.disclosures.redaction import records
 from tests.disclosures.standing import again
 from tests.disclosures.steps import ON, TITLE, name_withheld
-from tests.dispatches.desk import dispatch_of, groups
+from tests.dispatches.desk import dispatch_of
+from tests.home.dashboards import tasks
 from tests.incidents.pages import signed_in
 from tests.organization.factories import DepartmentFactory, person
 from tests.wards import shared
@@ -170,14 +171,14 @@ def test_the_page_asks_also_where_the_posted_letter_was_cancelled(first, office)
 
 def test_a_revision_is_a_task_also_during_an_appeal_and_marks_the_first_letter_once_it_has_left(first):
     clerk, letter, case = person(Role.OFFICE), first.letters.get(), revised(first)
-    assert [one.url for one in groups(clerk)["requests_to_finish"].rows] == [case.get_absolute_url()]
+    assert [one.url for one in tasks(clerk, "requests_to_finish")] == [case.get_absolute_url()]
     change, marks = steps.decided(case, PARTIAL, decided_on=LATE, on=LATE), dispatch_of(letter).paper_kind.marks
     assert marks([letter.pk]) == {}
     change = notify_outcome(change, notified_on=LATE, **BY)
     assert marks([letter.pk]) == {letter.pk: "後の決定で取消し・変更"}
     letters.row(Appeal, case, outcome=change, filed_on=LATE)
     revised(change)
-    assert [one.url for one in groups(clerk)["appeals"].rows] == [case.get_absolute_url()]
+    assert [one.url for one in tasks(clerk, "appeals")] == [case.get_absolute_url()]
 
 
 def test_a_revocation_has_its_letter_for_other_kinds_and_under_the_ordinance():

@@ -26,7 +26,8 @@ from tests.disclosures.pages import whole_page
 from tests.disclosures.standing import again
 from tests.disclosures.steps import ON, REASON, answered, asked, decided, executed, name_withheld, notified
 from tests.disclosures.test_law_requests import ruled
-from tests.dispatches.desk import browser, groups
+from tests.dispatches.desk import browser
+from tests.home.dashboards import tasks
 from tests.organization.factories import person
 from tests.wards import shared
 from tests.writes import refused, rolled_back
@@ -126,13 +127,13 @@ def test_a_disclosure_won_on_a_closed_request_is_a_task_until_it_is_carried_out(
     issued(drafted(case, LetterKind.RULING, day))
     issued(drafted(case, LetterKind.CONSULTATION_TOLD, day))
     redecide_appeal(appeal, kind=OutcomeKind.FULL, decided_on=day, notified_on=day, **BY)
-    assert groups(people[0])["requests_to_finish"].rows[0].verb == "申出のない請求者に連絡する"
+    assert tasks(people[0], "requests_to_finish")[0].verb == "申出のない請求者に連絡する"
     steps = {one.title: one for one in steps_of(again(case), RULES, LATER)}
     assert (lead(case, LATER).title, steps["終了"].button) == ("裁決に基づく開示の実施", None)
     executed(outcome, on=LATER, paid_on=LATER)
-    assert groups(people[0])["requests_to_finish"].rows[0].verb == "請求を終了する"
+    assert tasks(people[0], "requests_to_finish")[0].verb == "請求を終了する"
     close_request(case, retention_years=1, **BY)
-    assert "requests_to_finish" not in groups(people[0])
+    assert tasks(people[0], "requests_to_finish") == []
 
 
 def test_an_appeal_won_on_the_day_of_the_closing_still_asks_for_the_new_decision(people):
@@ -141,7 +142,7 @@ def test_an_appeal_won_on_the_day_of_the_closing_still_asks_for_the_new_decision
     case = close_request(outcome.case, retention_years=1, on=ON, actor=SYSTEM)
     ruled(file_appeal(outcome, filed_on=ON, claim="", **BY), Ruling.PARTLY_UPHELD, ON)
     issued(drafted(case, LetterKind.RULING, ON))
-    assert [one.url for one in groups(people[0])["appeals"].rows] == [case.get_absolute_url()]
+    assert [one.url for one in tasks(people[0], "appeals")] == [case.get_absolute_url()]
     steps = {one.title: one for one in steps_of(again(case), RULES, ON)}
     form = browser(people[0]).get(steps["裁決に基づく決定"].button.url).context["form"]
     assert not form["kind"].value()  # a verdict is asked for, also where only one is allowed
@@ -179,8 +180,8 @@ def test_what_is_owed_on_a_decided_part_is_on_the_home_while_the_rest_is_open(pe
     home = browser(people[0]).get("/").content.decode()
     assert ("申出のない請求者に連絡する" in home, "決定を入力" in home) == (True, True)
     executed(outcome)
-    assert groups(people[0])["requests_to_finish"].rows[0].verb == "費用の納付を督促する"
-    assert "費用の受領" in groups(people[0])["requests"].rows[0].detail
+    assert tasks(people[0], "requests_to_finish")[0].verb == "費用の納付を督促する"
+    assert "費用の受領" in tasks(people[0], "requests")[0].detail
 
 
 def test_the_list_names_the_disclosure_before_the_closing(people):

@@ -26,7 +26,8 @@ from organization.services import assign
 from tests.disclosures.dump import whole_database
 from tests.disclosures.letters import decided, drafted, edited, ward
 from tests.disclosures.steps import executed
-from tests.dispatches.desk import TODAY, approved, browser, choose, dispatch_of, groups, office, submitted
+from tests.dispatches.desk import TODAY, approved, browser, choose, dispatch_of, office, submitted
+from tests.home.dashboards import tasks
 from tests.incidents.pages import boxes
 from tests.organization.factories import DepartmentFactory, OrganFactory, UserFactory, person
 from tests.pasted import as_opened
@@ -143,7 +144,7 @@ def test_the_head_reads_the_case_with_a_logged_look_and_returns_the_letter_from_
     form = boxes(clerk, page("issue_letter", letter))
     assert clerk.post(page("issue_letter", letter), form).status_code == 422
     assert clerk.post(page("issue_letter", letter), form | {"submit_for_approval": "1"}).status_code == 303
-    (task,) = groups(desk.head)["papers_to_approve"].rows
+    (task,) = tasks(desk.head, "papers_to_approve")
     assert words_of(letter)["to_name"] in head.get(task.url).text
     assert Look.objects.filter(user=desk.head, case=letter.case).exists()
     for url in (letter.case.get_absolute_url(), letter.get_absolute_url(), reverse("dispatch_list")):
@@ -153,7 +154,7 @@ def test_the_head_reads_the_case_with_a_logged_look_and_returns_the_letter_from_
     url = reverse("return_dispatch", args=[dispatch_of(letter).pk])
     assert head.post(url, {"reason": " "}).status_code == 422
     assert head.post(url, {"reason": "花子さんの住所を確認"}).status_code == 303
-    assert "花子さんの住所を確認" in clerk.get(groups(desk.clerk)["papers_to_send"].rows[0].url).text
+    assert "花子さんの住所を確認" in clerk.get(tasks(desk.clerk, "papers_to_send")[0].url).text
     assert "花子さんの住所" not in whole_database()
 
 
@@ -186,7 +187,7 @@ def test_the_person_is_notified_when_the_sending_is_recorded_and_that_can_be_cor
     dispatch, day = dispatch_of(letter), letter.paper_day
     assert notified_on(letter) is None
     assert lead(letter).button.url == reverse("record_sending", args=[dispatch.pk])
-    assert groups(desk.clerk)["papers_to_send"].rows[0].url == dispatch.paper_kind.desk_url(dispatch)
+    assert tasks(desk.clerk, "papers_to_send")[0].url == dispatch.paper_kind.desk_url(dispatch)
     assert any("送付" in point for point in unfinished(letter.case, TODAY))
     for wrong in (day - timedelta(1), TODAY + timedelta(1)):
         with refused(ValidationError, "送付日"):
@@ -230,11 +231,11 @@ def test_a_correction_names_the_letter_and_leaves_its_day(desk):
 def test_the_home_asks_for_the_correction_of_an_unsent_letter_and_not_for_its_sending(desk):
     wrong = issue(desk.letter, sends_later=True)
     correction = correct_dispatch(dispatch_of(wrong), **BY)
-    (task,) = groups(desk.clerk)["papers_to_send"].rows
+    (task,) = tasks(desk.clerk, "papers_to_send")
     assert task.verb == "訂正・再送の書類を作成する"
     assert "この書面のとおり訂正します" in browser(desk.clerk).get(task.url).text
     drop_letter(correction, actor=SYSTEM)
-    (task,) = groups(desk.clerk)["papers_to_send"].rows
+    (task,) = tasks(desk.clerk, "papers_to_send")
     assert task.verb == "書類を送付する"
 
 
@@ -246,7 +247,7 @@ def test_a_letter_of_a_cancelled_decision_says_so_wherever_it_is_listed(desk):
     with refused(DomainError, "取り消されて"):
         record_sending(dispatch_of(letter), sent_on=TODAY, way="letter", **BY)
     cancel_dispatch(dispatch_of(letter), reason="決定を取り消したため", **BY)
-    assert "papers_to_send" not in groups(desk.clerk)
+    assert tasks(desk.clerk, "papers_to_send") == []
 
 
 def test_a_number_in_use_is_questioned_but_not_of_a_released_post(desk):

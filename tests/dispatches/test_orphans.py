@@ -28,7 +28,8 @@ from tests.councils.factories import TermFactory, meeting_of
 from tests.disclosures.letters import decided, drafted, edited, ward
 from tests.disclosures.pages import desk_form
 from tests.disclosures.standing import again, in_state
-from tests.dispatches.desk import TODAY, approved, browser, choose, dispatch_of, groups, office, submitted
+from tests.dispatches.desk import TODAY, approved, browser, choose, dispatch_of, office, submitted
+from tests.home.dashboards import tasks
 from tests.incidents import test_statements as statements
 from tests.organization.factories import DepartmentFactory, person
 from tests.wards import shared
@@ -83,7 +84,7 @@ def test_the_draft_of_a_cancelled_decision_is_dropped_with_its_request_for_appro
     dispatch = submitted(desk.letter, desk)
     remove_outcome(desk.letter.outcome, **WHY)
     assert (dispatch_of(desk.letter).status, drop_letter(desk.letter, actor=SYSTEM).status) == ("dropped", "dropped")
-    assert "papers_to_approve" not in groups(desk.head)
+    assert tasks(desk.head, "papers_to_approve") == []
     assert "取りやめました" in Notice.objects.filter(user=desk.clerk).get().text
     with refused(OtherStage):
         approve_dispatch(dispatch, on=TODAY, actor=desk.head)

@@ -38,6 +38,7 @@ from tests.councils.factories import TermFactory, meeting_of
 from tests.councils.sittings import sitting, told
 from tests.disclosures.factories import received
 from tests.dispatches.desk import TODAY, approved, browser, choose, dispatch_of, groups, office, submitted
+from tests.home.dashboards import tasks
 from tests.incidents.pages import boxes
 from tests.incidents.test_statements import KNOWN, complete, drafted, issued
 from tests.incidents.test_steps import step
@@ -75,7 +76,7 @@ def test_a_prompt_report_may_go_first_and_is_approved_afterwards(desk):
         with refused(NotApproved, "差し戻"):
             issued(desk.prompt)
     dispatch = dispatch_of(issued(desk.prompt))
-    assert "事後決裁" in groups(desk.head)["papers_to_approve"].rows[0].detail
+    assert "事後決裁" in tasks(desk.head, "papers_to_approve")[0].detail
     submit_dispatch(return_dispatch(dispatch, reason="続報で補うこと", actor=desk.head), on=TODAY, actor=desk.clerk)
     assert approve_dispatch(dispatch, on=TODAY, actor=desk.head).sent_on == KNOWN
 
@@ -83,11 +84,11 @@ def test_a_prompt_report_may_go_first_and_is_approved_afterwards(desk):
 def test_where_approvals_are_recorded_that_of_a_prompt_report_stays_a_task(desk):
     choose(Mode.RECORDED)
     dispatch = dispatch_of(issued(desk.prompt))
-    assert groups(desk.clerk)["papers_to_send"].rows[0].button == "決裁を記録"
+    assert tasks(desk.clerk, "papers_to_send")[0].button == "決裁を記録"
     with refused(ValidationError, "起案者"):
         record_approval(dispatch, approved_on=TODAY, approver=desk.clerk.name, on=TODAY, actor=desk.clerk)
     record_approval(dispatch, approved_on=TODAY, approver="情報公開課長", on=TODAY, actor=desk.clerk)
-    assert "papers_to_send" not in groups(desk.clerk)
+    assert tasks(desk.clerk, "papers_to_send") == []
 
 
 def test_a_report_counts_from_its_sending(desk):
@@ -135,7 +136,7 @@ def test_an_audit_paper_is_approved_within_the_audit(desk):
         choose(Mode.RECORDED)
         with refused(ValidationError, "監査対象"):
             audit_papers.issued(paper, particulars=Particulars(approved_on=paper.paper_day, approver="住宅課長"))
-    assert browser(auditor).post(groups(auditor)["papers_to_approve"].rows[0].url).status_code == 303
+    assert browser(auditor).post(tasks(auditor, "papers_to_approve")[0].url).status_code == 303
     assert audit_papers.issued(paper).stage == "sent"
 
 
@@ -147,8 +148,8 @@ def test_an_audit_paper_is_submitted_from_its_own_page_and_its_page_of_issue_ope
     assert 'value="as_offered"' in clerk.get(paper.get_absolute_url()).text
     assert clerk.post(url, AS_OFFERED)["Location"] == paper.get_absolute_url()
     assert "監査の担当者に決裁を依頼しました" in clerk.get(paper.get_absolute_url()).text
-    assert browser(auditor).post(groups(auditor)["papers_to_approve"].rows[0].url).status_code == 303
-    assert groups(desk.clerk)["papers_to_send"].rows[0].url == url
+    assert browser(auditor).post(tasks(auditor, "papers_to_approve")[0].url).status_code == 303
+    assert tasks(desk.clerk, "papers_to_send")[0].url == url
     assert clerk.post(url, boxes(clerk, url))["Location"] == reverse("record_sending", args=[paper.dispatch_key])
     assert (dispatch_of(paper).status, dispatch_of(paper).paper_day) == ("issued", TODAY)
 
@@ -171,12 +172,12 @@ def test_a_convocation_is_approved_as_typed_and_a_second_one_names_the_first(des
         meeting.refresh_from_db()
         meeting.store_as(SYSTEM, action="edit_meeting", place="別の会議室")
         colleague = person(Role.SECRETARIAT, desk.department)
-        assert groups(colleague)["meetings"].rows[0].button == "再発出"
+        assert tasks(colleague, "meetings")[0].button == "再発出"
         assert secretary.post(url, boxes(secretary, url) | {"submit_for_approval": "1"}).status_code == 303
-        assert groups(colleague)["meetings"].rows[0].button != "再発出"
-        assert "papers_to_send" not in groups(colleague)
+        assert tasks(colleague, "meetings")[0].button != "再発出"
+        assert tasks(colleague, "papers_to_send") == []
         approve_dispatch(Dispatch.objects.latest("pk"), on=TODAY, actor=desk.head)
-        assert [one.button for one in groups(colleague)["papers_to_send"].rows] == ["発出"]
+        assert [one.button for one in tasks(colleague, "papers_to_send")] == ["発出"]
     choose(Mode.NONE)
     second = convene_meeting(meeting, actor=SYSTEM).convocation
     dispatch.refresh_from_db()
@@ -211,8 +212,8 @@ def test_minutes_are_published_after_their_approval(desk):
     assert url in clerk.get(minutes.get_absolute_url()).text
     assert clerk.post(url, AS_OFFERED)["Location"] == reverse("meeting_minutes", args=[minutes.meeting_id])
     approve_dispatch(Dispatch.objects.latest("pk"), on=TODAY, actor=desk.head)
-    assert groups(desk.clerk)["papers_to_send"].rows[0].url == url
-    assert groups(desk.clerk)["papers_to_send"].rows[0].verb == "書類を公開する"
+    assert tasks(desk.clerk, "papers_to_send")[0].url == url
+    assert tasks(desk.clerk, "papers_to_send")[0].verb == "書類を公開する"
     assert {"minutes", "papers_to_send"} & set(groups(person(Role.SECRETARIAT, desk.department))) == {"papers_to_send"}
     assert clerk.post(url).status_code == 303
     minutes.refresh_from_db()

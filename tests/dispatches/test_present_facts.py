@@ -37,8 +37,9 @@ from tests.disclosures.dump import whole_database
 from tests.disclosures.factories import received
 from tests.disclosures.letters import asked, decided, drafted, edited, on_the_way, text, ward
 from tests.disclosures.pages import desk_form
-from tests.dispatches.desk import TODAY, approved, browser, choose, dispatch_of, groups, office, submitted
+from tests.dispatches.desk import TODAY, approved, browser, choose, dispatch_of, office, submitted
 from tests.ending import end_transaction
+from tests.home.dashboards import tasks
 from tests.incidents.pages import boxes
 from tests.printing.papers import fold, text_of
 from tests.wards import shared
@@ -182,7 +183,7 @@ def test_a_lapsed_approval_says_so_at_once_and_stays_on_the_home(desk):
     case = DisclosureRequest.objects.get(pk=letter.case_id)
     assert "決裁は無効です" in "".join(step.note for step in steps_of(case, {"issue_letter"}, TODAY))
     lapse_changed(timezone.now())
-    (task,) = groups(desk.clerk)["papers_to_send"].rows
+    (task,) = tasks(desk.clerk, "papers_to_send")
     assert (task.state[1], task.url) == ("決裁無効", letter.get_absolute_url())
 
 
@@ -204,7 +205,7 @@ def test_the_request_that_changes_a_fact_ends_the_approval_on_the_home_and_in_th
 
     def shown():
         register = clerk.get(reverse("dispatch_list"), {"status": "waiting"}).text
-        return groups(desk.clerk)["papers_to_send"].rows[0].state[1], "決裁無効" in register, lapses(desk.head)
+        return tasks(desk.clerk, "papers_to_send")[0].state[1], "決裁無効" in register, lapses(desk.head)
 
     def change(**person):
         case = DisclosureRequest.objects.get(pk=desk.letter.case_id)
@@ -225,8 +226,8 @@ def test_a_letter_that_goes_stale_before_its_approval_returns_to_its_drafter(des
     page = clerk.get(case.get_absolute_url()).text
     assert ("決裁待ち" in page, url("redraft_letter", desk.letter) in page) == (False, True)
     clerk.post(reverse("read_all_notices"))  # any write stores the lapse
-    assert ("papers_to_approve" in groups(desk.head), lapses(desk.clerk, "決裁依頼")) == (False, 1)
-    assert groups(desk.clerk)["papers_to_send"].rows[0].state[1] == "決裁無効"
+    assert (bool(tasks(desk.head, "papers_to_approve")), lapses(desk.clerk, "決裁依頼")) == (False, 1)
+    assert tasks(desk.clerk, "papers_to_send")[0].state[1] == "決裁無効"
     late = head.post(approval, form)
     assert (late.status_code, NEW in late.text, "差し戻して" in late.text) == (409, True, False)
 
@@ -281,7 +282,7 @@ def test_a_letter_of_a_withdrawn_request_is_not_offered_for_issue(desk):
     letter = edited(drafted(on_the_way(LetterKind.EXTENSION, TODAY - 22 * DAY), LetterKind.EXTENSION))
     approved(letter, desk)
     withdraw_request(letter.case, withdrawn_on=TODAY, on=TODAY, actor=SYSTEM)
-    assert (letter.stage, "papers_to_send" in groups(desk.clerk)) == ("dropped", False)
+    assert (letter.stage, bool(tasks(desk.clerk, "papers_to_send"))) == ("dropped", False)
 
 
 def test_a_letter_is_dated_at_its_issue_and_its_periods_follow_without_a_second_approval(

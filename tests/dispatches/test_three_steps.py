@@ -15,7 +15,8 @@ from organization.models import Role
 from tests.councils.factories import TermFactory, meeting_of
 from tests.disclosures.letters import decided, drafted, edited, ward
 from tests.disclosures.pages import desk_form
-from tests.dispatches.desk import TODAY, approved, browser, choose, dispatch_of, groups, office
+from tests.dispatches.desk import TODAY, approved, browser, choose, dispatch_of, office
+from tests.home.dashboards import tasks
 from tests.organization.factories import person
 from tests.printing.papers import fold, text_of
 from tests.wards import shared
@@ -64,7 +65,7 @@ def test_issuing_asks_nothing_dates_the_letter_today_and_sends_nothing(desk):
             dispatch = dispatch_of(letter)
             assert (dispatch.paper_day, dispatch.issued_on, dispatch.sent_on) == (TODAY, TODAY, None)
             assert asked(following) == {"way", "tracking_number", "sent_on"}
-            assert "papers_to_send" in groups(desk.clerk)
+            assert tasks(desk.clerk, "papers_to_send")
             with nothing_written():
                 desk.browser.post(url, served)
             (link,) = html.fromstring(following.text).xpath("//a[contains(., 'PDFを開いて印刷')]/@href")

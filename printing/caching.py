@@ -119,7 +119,7 @@ def tidy(now: datetime) -> None:
     kept = cast("dict[str, Any]", settings.CACHES[CACHE])
     with suppress(FileNotFoundError):  # another process is at it, or nothing was printed yet
         for file in os.scandir(kept["LOCATION"]):
-            if file.stat().st_mtime < now.timestamp() - kept["TIMEOUT"]:
+            if os.stat(file).st_mtime < now.timestamp() - kept["TIMEOUT"]:
                 os.remove(file)
 
 

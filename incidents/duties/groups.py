@@ -39,7 +39,7 @@ class Groups:
 
     @property
     def told_of_less(self) -> int:
-        """How many had a notice that lacks a present item, whether or not that item concerns them."""
+        """This includes the unaffected. Their notice lacks a present item, although they are owed no other."""
         return max(self.reached - self.told, 0) + self.unaffected if self.total else 0
 
     @property

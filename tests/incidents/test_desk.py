@@ -105,7 +105,9 @@ def test_each_fact_is_typed_once_and_the_note_reaches_nobody_outside(people, cli
     final = texts(send_off(people, incident))
     assert (event in final["events"], final["other"]) == (True, "なし")
     assert final["measures"].startswith(f"（１）{measure}（期限：")
-    assert all(one in "".join(texts(release).values()) for one in (event, deleted, KNOWN["text_cause"], "03-0000-1234"))
+    released = "".join(texts(release).values())
+    assert all(one in released for one in (event, KNOWN["text_cause"], "03-0000-1234"))
+    assert (texts(notice)["other"], deleted in released) == (deleted, False)
     assert "プレスリリースを作成" not in words(opened(office, incident))
     incident.refresh_from_db()
     outside = [str([row.title, texts(row)]) for row in (notice, release, drafted(incident, day=TODAY))]

@@ -10,8 +10,9 @@ def test_a_print_that_nobody_asks_for_again_goes_with_the_first_new_one_after_it
     settings.CACHES = {**settings.CACHES, caching.CACHE: kept}
     caching.keep("once", b"%PDF")
     (file,) = tmp_path.iterdir()
-    then = file.stat().st_mtime - kept["TIMEOUT"] - 60
-    os.utime(file, (then, then))
+    caching.keep("next", b"%PDF")
+    assert file.exists()
+    os.utime(file, (0, 0))
     caching.keep("new", b"%PDF")
     assert (caching.find("once"), caching.find("new")) == (None, b"%PDF")
     assert not file.exists()

@@ -44,7 +44,10 @@ class Groups:
 
     @property
     def owed_again(self) -> int:
-        """Those among `owed` who have had a notice of fewer items. After a further one, nobody knows who is left."""
+        """These are among `owed`, and have had a notice of fewer items.
+
+        After a further notice, nobody knows who is left.
+        """
         if self.told > self.unaffected or self.excused:
             return 0
         return max(min(self.owed, self.reached - self.told), 0)

@@ -7,6 +7,8 @@ import pytest
 from django.core.management import CommandError, call_command
 from django.urls import reverse
 
+from councils.minutes.importing import plan_of
+from councils.minutes.importing.shapes import Weight
 from councils.minutes.services.importing import CannotImport, import_minutes
 from councils.models import Member, Minutes
 from history.writing import SYSTEM
@@ -14,7 +16,6 @@ from organization.models import Role
 from tests.councils.test_import_minutes import NAME, SHORT, kept, roster, seventh_term
 from tests.organization.factories import person
 from tests.wards import shared
-from tests.writes import rolled_back
 
 pytestmark = pytest.mark.django_db
 ODD = f"""第７期第９回{NAME}会議要録
@@ -120,13 +121,22 @@ PLAIN_NAMES = [
 ]
 
 
-def test_the_command_adds_plain_names_as_members(run):
+def minutes_listing(listed):
+    text = SHORT.replace("出席者 内田会長、中村（三）委員", listed)
+    return text.replace("議題\n報告 見本事業について\n", "")  # An item would need a quorum.
+
+
+def test_plain_names_are_read_as_new_members_without_a_question():
     for listed in PLAIN_NAMES:
-        with rolled_back():
-            text = SHORT.replace("出席者 内田会長、中村（三）委員", listed)
-            run(text.replace("議題\n報告 見本事業について\n", ""), "--add-members")  # An item would need a quorum.
-            names = {member.surname + member.given_name for member in Member.objects.all()}
-        assert names == {"内田", "中村", "甲野太郎", "乙山花子"}, listed
+        plan = plan_of(minutes_listing(listed).encode())
+        names = {name.surname + name.given_name for name in plan.unknown}
+        assert (names, plan.questions(Weight.RISKY)) == ({"甲野太郎", "乙山花子"}, []), listed
+
+
+def test_the_command_adds_plain_names_as_members(run):
+    run(minutes_listing("出席委員　内田、中村、甲野　太郎\n欠席委員　乙山花子"), "--add-members")
+    names = {member.surname + member.given_name for member in Member.objects.all()}
+    assert names == {"内田", "中村", "甲野太郎", "乙山花子"}
 
 
 def test_the_command_adds_no_heading_as_a_member(run):

@@ -1,5 +1,6 @@
 """An activity and a file are checked, corrected and changed on their sheets."""
 
+from dataclasses import replace
 from datetime import timedelta
 
 import pytest
@@ -135,16 +136,22 @@ def test_each_comment_is_answered_from_its_cell(clerk, office, department, own_f
     send(office, form, **dict.fromkeys(names, "見直してください。"))
     sheet = clerk.get(url_for("submit", version))
     assert main_button(sheet) == f"コメントに対応（残り{len(names)}件）"
+    with rolled_back():
+        page = send(clerk, clerk.get(url_for("edit_cell_of", version, "purpose")), **another_answer("purpose"))
+        assert "対応済" in element(page, "purpose").text_content()
+    lines = {line.key: line for line in sheet.context["shown"].lines}
     for key in (name.rpartition("-")[2] for name in names):
         cell = element(sheet, key)
         assert "見直してください。" in cell.text_content()
         *inline, reply = cell.forms
-        with rolled_back():
-            if inline:
-                page = followed(clerk, clerk.post(inline[0].action, dict(inline[0].fields) | another_answer(key)))
-            else:
-                page = send(clerk, clerk.get(cell.xpath(".//a/@href")[0]), **another_answer(key))
-            assert "対応済" in element(page, key).text_content(), key
+        if inline:
+            with rolled_back(key):
+                saved = clerk.post(inline[0].action, dict(inline[0].fields) | another_answer(key))
+                assert saved["Location"].endswith(f"#cell-{key}")
+                edited = type(version).objects.get(pk=version.pk)
+                assert not replace(lines[key], version=edited).is_open
+        else:  # test_each_cell_leads_to_its_question_and_back takes this link
+            assert cell.xpath(".//a/@href")[0] == lines[key].question_url
         assert clerk.post(reply.action, {"reply": "規則のとおりです。"})["Location"].endswith(f"#cell-{key}")
     assert main_button(clerk.get(url_for("submit", version))) == "提出"
     filings.submit(version, actor=SYSTEM)

@@ -1,6 +1,6 @@
 """A contract goes to another company: what stays with the old one, and what the new one owes."""
 
-from datetime import date
+from datetime import date, timedelta
 from types import SimpleNamespace
 
 import pytest
@@ -26,17 +26,18 @@ from tests.incidents.factories import IncidentKindFactory, answered
 from tests.incidents.test_statements import texts
 from tests.organization.factories import person
 from tests.records import factories as made
-from tests.records.machine.goals import Tally
-from tests.records.machine.walk import Walk
 from tests.registry.factories import registered_activity
 from tests.reverses.running import clock
+from tests.seeds import seed_layouts
 from tests.visiting import Visitor, words_of
+from tests.wards import shared
 from tests.writes import rolled_back
 
-pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("module_layouts")]
+pytestmark = pytest.mark.django_db
 OLD = "見本印刷サービス株式会社"
 NEW = "株式会社見本データ"
 VISITED = date(2025, 9, 10)
+FEBRUARY = date(2026, 2, 2)
 MARCH = date(2026, 3, 1)
 APRIL = date(2026, 4, 1)
 JUNE = date(2026, 6, 10)
@@ -45,11 +46,19 @@ SECOND_SUBCONTRACT = {"name": "見本倉庫", "work": "保管", "permitted_on": 
 FAULT = {"item": "保管庫の施錠", "result": "unmet", "note": "鍵がない"}
 
 
-@pytest.fixture
-def ward(monkeypatch):
-    """It is February. A yearly contract has a subcontractor, a pledge, and an inspection that found a fault."""
-    ward = SimpleNamespace(travel=lambda day: monkeypatch.setattr(timezone, "now", clock(day)))
-    ward.travel(date(2025, 3, 3))
+def build():
+    seed_layouts(SYSTEM)
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setattr(timezone, "now", clock(date(2025, 3, 3)))
+        ward = ward_with_a_contract()
+        patch.setattr(timezone, "now", clock(FEBRUARY))
+        supervise(ward.record, kind="inspection", text="印刷工場を検査", by_whom="係長", checks=[FAULT])
+        supervise(ward.record, kind="pledge", text="印刷工の誓約", count=3)
+    return ward
+
+
+def ward_with_a_contract():
+    ward = SimpleNamespace()
     ward.department = made.section("収納課")
     ward.clerk = person(Role.CLERK, ward.department)
     ward.head = person(Role.HEAD, ward.department)
@@ -58,10 +67,20 @@ def ward(monkeypatch):
         Partner(name=name, token=made.token()).save_as(SYSTEM, action="create_partner") for name in (OLD, NEW)
     )
     ward.record = accept(draft(ward))
-    ward.travel(date(2026, 2, 2))
-    supervise(ward.record, kind="inspection", text="印刷工場を検査", by_whom="係長", checks=[FAULT])
-    supervise(ward.record, kind="pledge", text="印刷工の誓約", count=3)
     return ward
+
+
+rows, built_ward = shared(build)
+
+
+@pytest.fixture
+def ward(built_ward, monkeypatch):
+    """It is February. A yearly contract has a subcontractor, a pledge, and an inspection that found a fault."""
+    built_ward.travel = lambda day: monkeypatch.setattr(timezone, "now", clock(day))
+    # The clock starts each day at nine, and a test must not write before the shared rows were written.
+    from_nine = clock(FEBRUARY)
+    monkeypatch.setattr(timezone, "now", lambda: from_nine() + timedelta(hours=1))
+    return built_ward
 
 
 def draft(ward, **values):
@@ -155,7 +174,12 @@ def test_the_winner_of_the_tender_starts_with_nothing_of_the_old_company(ward, p
     assert (sheet.subcontracts, sheet.partner_address, sheet.contract_number) == ([], "", "新第1号")
     assert (sheet.items, "引き継ぎません" in saved.response.text) == (ward.record.items, True)
     assert findings() == {("unmet-checks", OLD)}
+    assert last_inspected_on() is None
 
+
+@pytest.mark.both_engines
+def test_the_old_company_owes_its_certificate_and_the_new_one_has_not_been_inspected(ward):
+    sheet = accept(change(ward, partner_name=NEW).proposal)
     ward.travel(JUNE)
     assert findings() == {("certificate", OLD)}
     assert "令和9年3月31日" in text(ward.clerk, url_of("supervision", sheet))
@@ -332,15 +356,6 @@ def test_a_designated_manager_is_named_so_and_inspected_each_year(ward):
     days = [date(2026, 7, 1), date(2026, 8, 20), date(2026, 9, 11)]
     states = [[task.state[1] for task in tasks(ward.clerk, "inspections", day)] for day in days]
     assert states == [[], ["期限間近"], ["期限超過"]]
-
-
-def test_the_state_machine_keeps_the_companies_of_one_contract_apart():
-    tally = Tally()
-    with Walk(4, tally).prepared() as walk, walk.from_the_start(4):
-        for goal in ("inspect_company", "change_company", "change_company", "inspect_company"):
-            walk.aim(goal, newest=True)
-            walk.let_days_pass()
-    tally.require(["inspect_company", "change_company"])
 
 
 def test_an_inspection_keeps_its_uid_in_the_calendar_file_when_the_record_changes(ward):

@@ -10,7 +10,6 @@ from common.wareki import PartialDate
 from history import changes
 from history.writing import SYSTEM
 from notices.models import Notice
-from organization.models import Role
 from records.contracts.inspection_status import inspection_status
 from records.contracts.services.contracts import record_contract
 from records.contracts.services.partners import create_partner, edit_partner
@@ -22,7 +21,6 @@ from records.sheets.kinds import OUT_OF_PURPOSE, OUTSOURCING, PROVISION
 from records.sheets.values import outsourcing_values
 from registry.misfits.services import dismiss_misfit
 from tests.home.dashboards import tasks
-from tests.organization.factories import person
 from tests.records import factories as made
 from tests.records import test_company_periods as periods
 from tests.records.test_company_periods import (
@@ -45,6 +43,8 @@ from tests.visiting import Visitor
 from web.figures import WARD
 
 pytestmark = periods.pytestmark
+_rows = periods.rows
+built_ward = periods.built_ward
 ward = periods.ward
 
 
@@ -191,10 +191,6 @@ def test_the_history_calls_a_period_as_the_editor_does(kind):
     sheet = made.edited(made.the_record(made.draft(kind)), period_to="令和9年9月30日")
     labels = {changed.label for entry in changes.entries([sheet]) for changed in entry.changes}
     assert kind.label_of("period_to") in labels & kind.box_labels
-
-
-def test_an_empty_register_of_partners_says_that_sheets_do_not_fill_it():
-    assert "自動では登録されません" in text(person(Role.OFFICE), reverse("partner_list"))
 
 
 def printed_consent(sheet):

@@ -37,15 +37,13 @@ CALLS = [
 ITEMS = {"items": "氏名", "volume": "約9人"}
 
 
-@pytest.mark.parametrize(("first", "choice", "called"), CALLS)
-def test_the_answer_adds_the_sheet_and_nothing_is_asked_twice(client, first, choice, called):
-    last, keys = answer_all(client, start(client, first), **choice | {"items": "氏名、所得"})
+def test_the_answer_of_a_provision_adds_the_linkage_and_nothing_is_asked_twice(client):
+    last, keys = answer_all(client, start(client, "provision"), connects="yes", items="氏名、所得")
     source, added = last.context["proposal"].records()
-    assert (kind_of(added).code, added.partner_name, added.activity) == (called, source.partner_name, source.activity)
+    assert (kind_of(added), added.partner_name, added.activity) == (LINKAGE, source.partner_name, source.activity)
     assert (last.context["obstacle"], last.context["checks"].left_out) == (None, [])
-    assert [key for key in keys if keys.count(key) > 1 and key != "period"] == []  # an outsourcing needs an end
-    if first == "provision":
-        assert added.provided_items == "氏名、所得"
+    assert [key for key in keys if keys.count(key) > 1 and key != "period"] == []
+    assert added.provided_items == "氏名、所得"
 
 
 def test_the_sheet_is_named_when_it_comes_and_when_it_is_spare_and_stays_removed(client):

@@ -1,16 +1,18 @@
 """The interview goes straight on, says what an answer does before it is saved, and asks nothing that it knows."""
 
 import pytest
+from django.test import Client
 from lxml import html
 
 from records.interview.script import questions
 from records.interview.services import answer_questions
 from records.models import Proposal
 from records.proposals.services.drafting import add_records
-from records.sheets.kinds import LINKAGE, OUTSOURCING
+from records.sheets.kinds import LINKAGE, OUTSOURCING, kind_of
 from tests.records import factories as made
 from tests.records.test_interview import address, answer_all, clerk_of, send, start
 from tests.visiting import words_of
+from tests.wards import shared
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("module_layouts")]
 CLOUD = {"handover": "line", "cloud": "yes", "items": "氏名", "provided_items": "氏名", "received_items": "病歴"}
@@ -22,15 +24,16 @@ def texts(page, class_name):
     return [words_of(element) for element in html.fromstring(page.text).find_class(class_name)]
 
 
-def cloud_service(client, **given):
-    answer_all(client, start(client, "outsourcing"), **CLOUD | given)
+def cloud_service():
+    client = Client()
+    answer_all(client, start(client, "outsourcing"), **CLOUD, linkage_end="open")
     return Proposal.objects.get().records()
 
 
-@pytest.mark.parametrize("first", ["outsourcing", "linkage"])
-def test_no_step_appears_behind_the_user_and_no_banner_follows_a_save(client, first):
+@pytest.mark.parametrize(("first", "called"), [("outsourcing", "linkage"), ("linkage", "outsourcing")])
+def test_a_called_sheet_adds_no_step_behind_the_user_no_banner_and_no_question_twice(client, first, called):
     pages = []
-    _, keys = answer_all(client, start(client, first), pages, **CLOUD)
+    last, keys = answer_all(client, start(client, first), pages, **CLOUD)
     visited = [pages[0].context["steps"][0].url]
     for page in pages:
         visited.append(page.request["PATH_INFO"])
@@ -41,42 +44,49 @@ def test_no_step_appears_behind_the_user_and_no_banner_follows_a_save(client, fi
     assert causes.count("記録票も作成します") == 1
     assert "項目に「病歴」があるため" in causes
     assert (keys.count("restriction"), keys.count("linkage_end"), keys.count("term")) == (1, 1, 0)
+    assert [key for key in keys if keys.count(key) > 1 and key != "period"] == []  # an outsourcing needs an end
+    source, added = last.context["proposal"].records()
+    assert (kind_of(added).code, added.partner_name, added.activity) == (called, source.partner_name, source.activity)
+    assert (last.context["obstacle"], last.context["checks"].left_out) == (None, [])
 
 
-def test_a_shared_answer_names_the_other_cell_and_can_be_kept_from_it(client):
-    contract, linkage = cloud_service(client)
-    lines = texts(client.get(address(contract, "purpose")), "shared-answer")
-    assert "電算結合記録票の「電算結合の目的」にも反映します" in lines[1]
-    (line,) = texts(client.get(address(linkage, "items")), "shared-answer")
-    assert "外部委託記録票の「取り扱う個人情報」" in line
-    assert "受け取る項目は、電算結合記録票で変更してください" in client.get(address(contract, "items")).text
-    send(client, contract, "items", items="住所", volume="約9人", handover="line", alone="items")
-    linkage.refresh_from_db()
-    assert (linkage.provided_items, linkage.volume) == ("氏名", "約9人")
+class TestACloudService:
+    _rows, sheets = shared(cloud_service, scope="class")
 
-
-def test_the_later_sheet_fills_the_earlier_one_where_its_page_says_so(client):
-    contract, linkage = cloud_service(client)
-    page = {"questions": [questions()["purpose"]], "values": {"purpose": "経費の削減"}, "answers": {}}
-    answer_questions(linkage, **page, lock=linkage.lock, actor=linkage.proposal.written_by, fills_earlier=True)
-    contract.refresh_from_db()
-    assert contract.purpose == "経費の削減"
-
-
-def test_a_linkage_ends_with_its_contract_only_while_the_clerk_says_so(client):
-    contract, linkage = cloud_service(client, linkage_end="open")
-
-    def last_day():
+    def test_a_shared_answer_names_the_other_cell_and_can_be_kept_from_it(self, client, sheets):
+        contract, linkage = sheets
+        clerk_of(client, contract.proposal.department)
+        lines = texts(client.get(address(contract, "purpose")), "shared-answer")
+        assert "電算結合記録票の「電算結合の目的」にも反映します" in lines[1]
+        (line,) = texts(client.get(address(linkage, "items")), "shared-answer")
+        assert "外部委託記録票の「取り扱う個人情報」" in line
+        assert "受け取る項目は、電算結合記録票で変更してください" in client.get(address(contract, "items")).text
+        send(client, contract, "items", items="住所", volume="約9人", handover="line", alone="items")
         linkage.refresh_from_db()
-        return linkage.linked_until.text
+        assert (linkage.provided_items, linkage.volume) == ("氏名", "約9人")
 
-    assert last_day() == ""
-    send(client, contract, "terms", **TERMS, linkage_end="with_contract")
-    assert last_day() == "R30.3.31"
-    send(client, contract, "partner", **PARTNER | {"period_to": "R31.3.31"})
-    assert last_day() == "R31.3.31"
-    send(client, contract, "terms", **TERMS, linkage_end="open")
-    assert last_day() == ""
+    def test_the_later_sheet_fills_the_earlier_one_where_its_page_says_so(self, sheets):
+        contract, linkage = sheets
+        page = {"questions": [questions()["purpose"]], "values": {"purpose": "経費の削減"}, "answers": {}}
+        answer_questions(linkage, **page, lock=linkage.lock, actor=linkage.proposal.written_by, fills_earlier=True)
+        contract.refresh_from_db()
+        assert contract.purpose == "経費の削減"
+
+    def test_a_linkage_ends_with_its_contract_only_while_the_clerk_says_so(self, client, sheets):
+        contract, linkage = sheets
+        clerk_of(client, contract.proposal.department)
+
+        def last_day():
+            linkage.refresh_from_db()
+            return linkage.linked_until.text
+
+        assert last_day() == ""
+        send(client, contract, "terms", **TERMS, linkage_end="with_contract")
+        assert last_day() == "R30.3.31"
+        send(client, contract, "partner", **PARTNER | {"period_to": "R31.3.31"})
+        assert last_day() == "R31.3.31"
+        send(client, contract, "terms", **TERMS, linkage_end="open")
+        assert last_day() == ""
 
 
 def test_the_term_is_asked_without_a_last_day_and_a_released_form_still_sends_it_with_the_dates(client):
@@ -89,7 +99,9 @@ def test_the_term_is_asked_without_a_last_day_and_a_released_form_still_sends_it
 
 
 def test_a_sheet_that_is_added_by_hand_is_offered_the_partner_and_the_first_day(client):
-    proposal = answer_all(client, start(client, "outsourcing"))[0].context["proposal"]
+    contract = start(client, "outsourcing").context["asked"].record
+    send(client, contract, "partner", **PARTNER)
+    proposal = contract.proposal
     (linkage,) = add_records(proposal, kind=LINKAGE, activities=[], token=made.token(), actor=proposal.written_by)
     form = client.get(address(linkage, "partner")).context["form"]
     offered = [form[name].value() for name in ("partner_name", "linked_on", "linked_until")]

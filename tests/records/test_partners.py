@@ -106,3 +106,8 @@ def test_a_partner_is_registered_on_its_page(client):
     assert client.post(reverse("create_partner"), typed).status_code == 303
     assert Partner.objects.get().name == "乙社"
     assert client.post(reverse("create_partner"), typed | {"token": token(), "name": "乙社"}).status_code == 422
+
+
+def test_an_empty_register_of_partners_says_that_sheets_do_not_fill_it(client):
+    client.force_login(person(Role.OFFICE))
+    assert "自動では登録されません" in client.get(reverse("partner_list")).text

@@ -34,6 +34,7 @@ from tests.records.factories import (
     submitted,
     the_record,
 )
+from tests.writes import rolled_back
 from web.tasks import reminders
 
 pytestmark = pytest.mark.django_db
@@ -168,10 +169,10 @@ def test_what_has_no_end_has_no_answer(department, clerk):
         answer_ending(record, note="", day=before(30), actor=clerk)
 
 
-@pytest.mark.parametrize("who", all_but("担当", "課長"))
-def test_the_department_alone_answers(who, outsourced, department):
-    with pytest.raises(NotPermitted):
-        answer_ending(outsourced, note="", day=before(30), actor=somebody(who, department))
+def test_the_department_alone_answers(outsourced, department):
+    for who in all_but("担当", "課長"):
+        with rolled_back(who), pytest.raises(NotPermitted):
+            answer_ending(outsourced, note="", day=before(30), actor=somebody(who, department))
 
 
 def test_nobody_but_the_system_sends():

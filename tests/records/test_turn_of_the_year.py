@@ -41,6 +41,8 @@ from tests.visiting import Visitor
 from tests.writes import refused, rolled_back
 
 pytestmark = periods.pytestmark
+_rows = periods.rows
+built_ward = periods.built_ward
 ward = periods.ward
 LAST_DAY = date(2026, 3, 31)
 LATE = date(2026, 4, 2)

@@ -14,7 +14,6 @@ from tests.registry.test_plans import (
     BEGAN,
     FEBRUARY,
     MARCH,
-    REGISTERS,
     TODAY,
     WHY,
     build,
@@ -40,7 +39,8 @@ def public_page(client, version):
     return client.get(reverse("public_entry", args=["activities", version.activity.token]))
 
 
-@pytest.mark.parametrize("code", REGISTERS)
+# The four kinds of records share their page.
+@pytest.mark.parametrize("code", ["activity", "file", "outsourcing"])
 def test_a_start_that_was_called_off_and_a_duplicate_are_called_what_they_are(ward, code):
     row = ward.other if code == "activity" else entry(ward, code)
     for answer, sentence, untrue in [

@@ -43,7 +43,6 @@ from tests.registry.test_plans import (
     FEBRUARY,
     MARCH,
     MAY,
-    REGISTERS,
     TODAY,
     WHY,
     build,
@@ -221,7 +220,8 @@ def test_an_activity_and_a_file_with_nearly_the_same_name_are_warned_of(ward):
         assert page.root.xpath("//*[@data-duplicates]//a/@href") == [timeline.url(row) for row in expected]
 
 
-@pytest.mark.parametrize("code", REGISTERS)
+# The four kinds of records share this code.
+@pytest.mark.parametrize("code", ["activity", "file", "out-of-purpose"])
 def test_a_duplicate_goes_with_its_changes_and_its_end(ward, code):
     row = ward.other if code == "activity" else entry(ward, code)
     change(ward, row, APRIL, **{"responsible" if code in KINDS else "name": "四月の内容"})

@@ -26,9 +26,11 @@ from tests.ending import end_transaction
 from tests.file_register import factories as files
 from tests.organization.factories import person
 from tests.papers.declarations import sheet_html
-from tests.public.factories import public_policy
+from tests.public.factories import public_policy, ward
 from tests.registry import factories as activities
 from tests.registry.custom_fields.factories import browser, custom_field, edit_field, send, served, three_fields
+from tests.seeds import seed_layouts
+from tests.wards import shared
 
 ACTIVITY = SimpleNamespace(
     register="activity", route="activity", sheet="activity", public="activities", form_data=activities.form_data,
@@ -42,6 +44,20 @@ FILE = SimpleNamespace(
 )  # fmt: skip
 
 pytestmark = [pytest.mark.django_db, pytest.mark.parametrize("kind", [ACTIVITY, FILE], ids=["activity", "file"])]
+
+
+def build():
+    seed_layouts(SYSTEM)
+    ward("見本町")
+    return person(Role.OFFICE)
+
+
+_rows, office_user = shared(build)
+
+
+@pytest.fixture
+def office(office_user):
+    return browser(office_user)
 
 
 def url(verb, kind, version, *args):

@@ -24,6 +24,7 @@ from organization import modules, rules
 from organization.admin_filters import SectionFilter
 from organization.admin_links import RowLinksAdmin
 from organization.module_fields import hide_settings
+from organization.row_history import readable_entries
 
 _MOST_WORDS = 50  # each is a condition, and SQLite limits the depth of an expression
 
@@ -140,7 +141,7 @@ class ReadOnlyAdmin(RowLinksAdmin):
     def history_view(self, request: HttpRequest, object_id: str, extra_context: dict[str, Any] | None = None) -> Any:
         """履歴: the trail of the row, not the admin's own log, which knows nothing of the application's pages."""
         row = self.get_object(request, unquote(object_id))
-        entries = changes.entries([row]) if row is not None else []
+        entries = readable_entries(request.user, row) if row is not None else []
         return super().history_view(request, object_id, {"entries": entries} | (extra_context or {}))
 
     def has_add_permission(self, request: HttpRequest, obj: Model | None = None) -> bool:

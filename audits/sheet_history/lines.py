@@ -18,6 +18,7 @@ class Credit:
     when: datetime
     person: Person
     is_original: bool = False
+    hides_filing: bool = False  # so its reason and its approval are unknown, not missing
 
 
 @dataclass(frozen=True)

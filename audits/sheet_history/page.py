@@ -7,6 +7,7 @@ from functools import cached_property
 from typing import Generic
 
 from audits.sheet_history.approvals import request_behind
+from audits.sheet_history.closed_filings import without_closed_filings
 from audits.sheet_history.details import LINKS, details_of
 from audits.sheet_history.fields import TracedField
 from audits.sheet_history.lines import (
@@ -55,8 +56,10 @@ class SheetHistory(Generic[Version]):
         self._fields = entry.fields(shown)
         self._names = read_names(self.writes, without={*LINKS, timeline_of(shown).identity})
         self._requests = entry.requests({write.action for write in self.writes})
-        self._orders = read_orders(self.writes, shown)
-        replay = Replay(self.writes, self._fields, self._names, self._requests)
+        readable = {version.pk for version in entry.versions if entry.may_read_filing(version)}
+        writes = without_closed_filings(self.writes, readable)
+        self._orders = read_orders(writes, shown)
+        replay = Replay(writes, self._fields, self._names, self._requests)
         self._state = replay.versions.get(shown.pk)  # None for a row that was put in around the application
         self._versions = replay.versions
         self.later_versions = [
@@ -230,7 +233,8 @@ class SheetHistory(Generic[Version]):
         name = self._chapter(step.version).short_name if step.phase and step.version else ""
         if order := self._orders.get(step.first):
             return Credit(f"{step.label(name)}（予約）", step.writes[-1].when, order.person)
-        return Credit(step.label(name), step.writes[-1].when, step.first.person)
+        hides_filing = any(write.hides_filing for write in step.writes)
+        return Credit(step.label(name), step.writes[-1].when, step.first.person, hides_filing=hides_filing)
 
     def _credit_of(self, edit: Edit) -> Credit:
         return replace(self._credit(edit.step), when=edit.when, is_original=edit.is_original)

@@ -44,6 +44,7 @@ class Write:
     row: Model
     before: Model | None
     version_row: VersionRow | None  # the history row itself, if it is a version's
+    hides_filing: bool = False  # an acceptance that stands for a filing which the reader may not open
 
     @property
     def key(self) -> str:

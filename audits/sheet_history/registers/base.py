@@ -81,6 +81,6 @@ class Entry(ABC, Generic[Version]):
     def filing_reason(self, version: Version) -> str:
         return ""
 
+    @abstractmethod
     def may_read_filing(self, version: Version) -> bool:
-        """Return whether the reader may see the requests behind a version."""
-        return True
+        """Return whether the reader may see how a version was drafted, returned and approved."""

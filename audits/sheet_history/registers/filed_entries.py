@@ -29,7 +29,17 @@ class FiledEntry(Entry[Filed]):
     def __init__(self, pk: int, versions: Sequence[Filed], reader: User) -> None:
         super().__init__(versions)
         self.pk = pk
-        self._reader = reader
+        self._readable = self._readable_filings(reader)
+
+    def _readable_filings(self, reader: User) -> set[int]:
+        keys = {version.pk for version in self.versions}
+        if not keys or rules.may_on_all(reader, "read_cell_comments"):
+            return keys
+        versions = type(self.versions[0]).objects.filter(pk__in=keys)
+        return set(rules.permitted(versions, reader, "read_cell_comments").values_list("pk", flat=True))
+
+    def may_read_filing(self, version: Filed) -> bool:
+        return version.pk in self._readable
 
     def content_url(self, version: Filed) -> str:
         url = reverse(self.content_page, args=[self.pk])
@@ -38,11 +48,9 @@ class FiledEntry(Entry[Filed]):
         return url
 
     def comments(self) -> list[Comment]:
-        versions = type(self.versions[0]).objects.filter(pk__in=[version.pk for version in self.versions])
-        readable = rules.permitted(versions, self._reader, "read_cell_comments")
         sent: list[Comment] = []
         latest: dict[int, Comment] = {}  # a later return reuses the row
-        for write in read_writes(CellComment.history.filter(**{f"{self.comment_column}__in": readable})):
+        for write in read_writes(CellComment.history.filter(**{f"{self.comment_column}__in": self._readable})):
             row = write.row
             if isinstance(row, CellComment) and write.action.startswith("return_"):
                 latest[row.pk] = Comment(row.serializable_value(self.comment_column), row.cell, row.text, write)

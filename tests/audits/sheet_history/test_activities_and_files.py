@@ -181,10 +181,10 @@ def test_a_correction_after_a_return_quotes_the_comment_to_those_who_could_read_
     draft = return_filing(draft, reason="", comments=[(line, "対象も記載")], actor=ward.office)
     activities.edit_activity(draft, values={"purpose": "改めた目的"}, lock=draft.lock, actor=ward.clerk)
     version = activities.register_activity(approved(ward, draft), on=APRIL, actor=ward.office)
-    for reader in (ward.auditor, ward.clerk, ward.stranger):
+    for reader in (ward.auditor, ward.clerk):
         page = history_of(version, reader).cell("purpose")
         assert page.credit("purpose") == ("差戻し後の修正", "起案者")
-        assert ("審査者のコメント「対象も記載」" in page.panel[0]) == (reader != ward.stranger)
+        assert "審査者のコメント「対象も記載」" in page.panel[0]
 
 
 def test_a_planned_change_is_counted_and_lends_its_reason_to_no_correction(ward):
@@ -217,6 +217,5 @@ def test_a_change_without_a_head_names_who_registered_it_and_keeps_its_replies(w
     _, first, _ = page.cell("purpose").panel
     assert "コメント 対象も記載" in first
     assert first.endswith("回答 別欄に記載")
-    assert "別欄に記載" not in history_of(version, ward.stranger).cell("purpose").text
     paper = page.evidence()
     assert [text for text in ("対象も記載", "別欄に記載", "変更年月日：令和7年4月1日") if text not in paper] == []

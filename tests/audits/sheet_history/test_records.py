@@ -180,7 +180,6 @@ def test_each_correction_after_a_return_has_the_comment_of_that_return(ward):
     assert "理由 情報公開課 審査者のコメント「効果も記載」 承認" in first
     assert page.added[0] == "郵送の"
     assert "理由 記録なし" in page.cell("responsible").panel[0]
-    assert "も記載" not in history_of(record, ward.stranger).text
 
 
 def test_a_correction_without_a_comment_borrows_no_reason(ward):

@@ -66,6 +66,11 @@ def refuse_form(form: forms.BaseForm, stale: StaleEdit, fresh: forms.BaseForm) -
     for name in form.fields:  # of a row that is saved together with another, the other's too
         if name.endswith("_lock") and name in fresh.fields:
             form.data[name] = _bound_field(fresh, name).value()  # type: ignore[index]  # a copy since `refuse`
+    return differing_fields(form, fresh)
+
+
+def differing_fields(form: forms.BaseForm, fresh: forms.BaseForm) -> list[Difference]:
+    """Return each field that was shown and in which the bound `form` differs from the unbound `fresh`."""
     return [
         Difference(str(form[name].label), saved, typed)
         for name in form.fields

@@ -8,8 +8,8 @@ from django import forms
 
 from common.forms import WardModelForm
 from file_register.interview.cells import AnswerLine
-from file_register.interview.facts import Version, is_same
-from file_register.interview.forms import answers_of, ask, inclusion_field, narrow
+from file_register.interview.facts import Version, answers_of, is_same
+from file_register.interview.forms import ask, inclusion_field, narrow
 from file_register.interview.shared_answers import followers_of, sharing_note
 from file_register.interview.steps import QUESTIONS, url_for
 from file_register.kinds import WithheldPart
@@ -82,10 +82,6 @@ class CellEditor:
         if "items" in values:
             return values | {name: self.form.cleaned_data[name] for name in CATEGORIES}
         return values | changed_values(self.form, self.version, self.categories)
-
-
-class ReplyForm(StepForm):
-    reply = text_box("修正しない理由", 2)
 
 
 class ReturnForm(StepForm):

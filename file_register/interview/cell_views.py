@@ -1,9 +1,10 @@
 """The pages behind a cell's 変更: of a draft, and of an entry in force, whose change they begin."""
 
-from typing import Any
+from functools import partial
+from typing import Any, cast
 
 from django.contrib import messages
-from django.forms import BaseForm
+from django.forms import BaseForm, HiddenInput, IntegerField
 from django.shortcuts import get_object_or_404
 
 from common.forms import WardModelForm
@@ -15,8 +16,11 @@ from file_register.interview.facts import Version
 from file_register.interview.shared_answers import visible_relatives
 from file_register.interview.steps import ACTIVITY, FILE, REPEATED, check_url, label_of, pages_of, steps_of, url_for
 from file_register.interview.views import VersionView
+from history import conflicts
 from history.errors import DomainError
 from registry import impact_paper
+from registry.cells.forms import ReplyForm, take_lock_of
+from registry.cells.guards import OtherVersion
 from registry.forms import ActivityForm
 from registry.impact_subjects import of_activity
 from registry.models import UNDECIDED, ActivityStatus, ActivityVersion
@@ -66,7 +70,7 @@ class EditCellView(VersionView):
     def page_context(self, form: BaseForm) -> dict[str, Any]:
         comment = self.object.comments.filter(cell=self.key).first()
         line = cells.AnswerLine(self.object, self.key, self.question.label, self.question, comment)
-        return {"editor": self.editor, "line": line, "label": line.label}
+        return _page_context(self, line.label) | {"editor": self.editor, "line": line}
 
 
 class ReplyView(ServiceFormView):
@@ -74,7 +78,7 @@ class ReplyView(ServiceFormView):
 
     object: Version
     kind = ACTIVITY
-    form_class = cell_forms.ReplyForm
+    form_class = ReplyForm
     service = reply_to_comment
     heading = "修正せずに回答"
     submit_label = "回答を保存"
@@ -104,9 +108,9 @@ class ChangeView(VersionView):
     A POST that names no cell is a released one, with all answers or with the reason alone.
     """
 
-    service = services.change_filing
     submit_label = "次へ"
     editor: cell_forms.CellEditor | None = None
+    other_version: Version | None = None
 
     def get_object(self) -> Version:
         version: Version = self.find(self.kind.model.objects.all())
@@ -131,6 +135,7 @@ class ChangeView(VersionView):
             self._ask_as_released(form)
         add_start(form, self.object)
         form.fields["reason"] = text_box("変更の理由", 2)
+        form.fields["lock"] = IntegerField(widget=HiddenInput, required=False, initial=self.object.lock)
         return form
 
     def _ask_as_released(self, form: WardModelForm) -> None:
@@ -152,13 +157,20 @@ class ChangeView(VersionView):
         return values
 
     def perform(self, form: BaseForm) -> Version:
-        draft: Version
-        draft, followed = self.call_service(
-            values=self._changes(form),
-            followers=cell_forms.ticked_followers(form, list(self.offered)),
-            reason=form.cleaned_data["reason"],
-            starts_on=form.cleaned_data.get("starts_on"),
-        )
+        change = partial(services.change_cell, lock=form.cleaned_data["lock"]) if self.key else services.change_filing
+        try:
+            draft, followed = change(
+                self.object,
+                values=self._changes(form),
+                followers=cell_forms.ticked_followers(form, list(self.offered)),
+                reason=form.cleaned_data["reason"],
+                actor=self.user,
+                starts_on=form.cleaned_data.get("starts_on"),
+            )
+        except OtherVersion as refusal:
+            self.other_version = cast(Version, refusal.version)
+            take_lock_of(form, refusal.version, self.request.POST)
+            raise
         drafts = [version for version in [draft, *followed] if version.status == ActivityStatus.DRAFT] or [draft]
         _warn_of_separate_drafts(self, drafts)
         return drafts[0]
@@ -176,9 +188,21 @@ class ChangeView(VersionView):
             return cells.cell_url(result, self.key)
         return url_for("edit", result) if self.is_released else check_url(result)
 
+    def _other_wording(self, form: BaseForm) -> dict[str, Any]:
+        """Show the other version's wording beside what was typed, and send the form to it next time."""
+        version = self.other_version
+        if version is None:
+            return {}
+        fresh = self.get_form_class()(instance=version)  # type: ignore[call-arg]
+        return {
+            "action": f"{url_for('revise', version)}?{self.request.GET.urlencode()}",
+            "other_wording": conflicts.differing_fields(form, fresh),
+        }
+
     def page_context(self, form: BaseForm) -> dict[str, Any]:
         if not self.shows_sheet:
-            return {"editor": self.editor, "label": self.question.label if self.question else "登録内容"}
+            label = self.question.label if self.question else "登録内容"
+            return _page_context(self, label) | {"editor": self.editor} | self._other_wording(form)
         version = self.object
         if isinstance(version, ActivityVersion):
             touched = of_activity(version.activity, version.name)
@@ -193,6 +217,16 @@ class ChangeView(VersionView):
             "impact": impact_paper.notice_for(self.user, touched, self.today),
             "others": [option for option in menu.options if option.url != self.request.path],
         }
+
+
+def _page_context(view: VersionView, label: str) -> dict[str, Any]:
+    """Return what registry/cells/question.html shows around the form."""
+    return {
+        "label": label,
+        "entry_kind": view.kind.short,
+        "entry_name": view.object.name,
+        "back_url": view.get_back_url(),
+    }
 
 
 def _warn_of_separate_drafts(view: VersionView, versions: list[Version]) -> None:

@@ -11,6 +11,7 @@ from file_register.interview.steps import kind_of
 from file_register.models import CellComment
 from organization.locks import locked
 from organization.models import User
+from registry.cells.guards import require_no_other_reply
 from registry.models import ActivityVersion
 from registry.procedure import filings
 
@@ -40,9 +41,10 @@ def return_filing(version: Version, *, reason: str, comments: Sequence[tuple[Ans
 
 @transaction.atomic
 def reply_to_comment(version: Version, *, cell: str, reply: str, actor: User) -> CellComment:
-    """修正せずに回答. Raises NotPermitted."""
+    """修正せずに回答. Raises NotPermitted, and DomainError for a comment that has another reply."""
     action = f"reply_on_{kind_of(version).code}"
     comment = locked(version, actor, action).comments.get(cell=cell)
+    require_no_other_reply(comment.reply, reply)
     return comment.store_as(actor, action=action, reply=reply)
 
 

@@ -1,6 +1,6 @@
 """What a 業務 and its files both say, and which of them follow when one of them changes."""
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Mapping, Sequence
 from typing import Any, TypeAlias
 
 from django.db.models import F, Q, QuerySet
@@ -8,6 +8,7 @@ from django.utils import timezone
 
 from file_register.kinds import FileKind
 from file_register.models import PersonalFileVersion
+from registry.custom_fields import values as custom_values
 from registry.models import ActivityStatus, ActivityVersion
 
 Version: TypeAlias = ActivityVersion | PersonalFileVersion
@@ -32,6 +33,21 @@ def facts_of(version: Version) -> dict[str, Any]:
     count = version.file.counts.as_of(timezone.localdate()).first()
     facts = {name: getattr(version, name) for name in [*SHARED_FIELDS, "collection_method"] if name != "persons"}
     return facts | {"persons": version.coming_count or (count.text if count else "")}
+
+
+def answers_of(version: Version, names: Sequence[str]) -> dict[str, Any]:
+    """What the fields of these names hold, those that are no column too."""
+    if isinstance(version, ActivityVersion):
+        files = files_of([version.activity_id]) if version.pk and "keeping" in names else []
+        unsaid = "none" if version.is_searchable is False else ""
+        own = {"keeping": keeping_of(files[0]) if files else unsaid}
+    elif version.pk:
+        own = {"keeping": keeping_of(version), "persons": facts_of(version)["persons"] if "persons" in names else ""}
+    else:
+        own = {"keeping": "", "persons": ""}
+    return {name: getattr(version, name) for name in names if hasattr(version, name)} | {
+        name: value for name, value in (own | custom_values.by_name(version)).items() if name in names
+    }
 
 
 def is_same(one: object, other: object) -> bool:

@@ -1,7 +1,6 @@
 """The editors' forms, cut down to the questions of a page."""
 
 from collections.abc import Sequence
-from typing import Any
 
 from django import forms
 from django.http import QueryDict
@@ -12,7 +11,7 @@ from common.forms import WardForm, WardModelForm
 from common.wareki import format_date
 from file_register import ordinance_categories
 from file_register.activity_lines import names_of
-from file_register.interview.facts import KEEPING, Version, current, facts_of, files_of, keeping_of
+from file_register.interview.facts import KEEPING, Version, answers_of, current
 from file_register.interview.steps import ACTIVITY, FILE, QUESTIONS, is_new, kind_of, needed_of
 from file_register.models import PersonalFileVersion
 from file_register.reading import shown
@@ -46,21 +45,6 @@ def inclusion_field(label: str) -> forms.TypedChoiceField:
         coerce=lambda answer: answer == "True",
         widget=forms.RadioSelect(CHIPS),
     )
-
-
-def answers_of(version: Version, names: Sequence[str]) -> dict[str, Any]:
-    """What the fields of these names hold, those that are no column too."""
-    if isinstance(version, ActivityVersion):
-        files = files_of([version.activity_id]) if version.pk and "keeping" in names else []
-        unsaid = "none" if version.is_searchable is False else ""
-        own = {"keeping": keeping_of(files[0]) if files else unsaid}
-    elif version.pk:
-        own = {"keeping": keeping_of(version), "persons": facts_of(version)["persons"] if "persons" in names else ""}
-    else:
-        own = {"keeping": "", "persons": ""}
-    return {name: getattr(version, name) for name in names if hasattr(version, name)} | {
-        name: value for name, value in (own | custom_values.by_name(version)).items() if name in names
-    }
 
 
 def text_of(version: Version, question: Question) -> str:

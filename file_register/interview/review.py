@@ -118,11 +118,11 @@ class HandOnView(FilingView):
 
     def open_editors(self, sheet: AnswerSheet) -> None:
         for line in sheet.open_lines:
-            if line.question and "items" not in line.question.fields:  # which bring their categories
+            if line.question and line.comment and "items" not in line.question.fields:  # which bring their categories
                 form = sheet.kind.form(instance=copy(sheet.version), auto_id=f"id_{line.key}_%s")
                 editor = CellEditor(form, sheet.version, line.question, self.user)
                 if _fits_in_cell(editor):
-                    editor.blocks[0].fields[0].field.widget.attrs["aria-describedby"] = f"said-{line.key}"
+                    editor.blocks[0].fields[0].field.widget.attrs["aria-describedby"] = f"said-{line.comment.pk}"
                     line.editor = editor
 
     def get_context_data(self, **kwargs: Any) -> dict[str, Any]:

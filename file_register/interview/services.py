@@ -10,15 +10,27 @@ from django.utils import timezone
 
 from common.wareki import BLANK, PartialDate
 from file_register import services as files
-from file_register.interview.facts import KEEPING, Version, carried, current, facts_of, files_of, is_same, keeping_of
+from file_register.interview.facts import (
+    KEEPING,
+    Version,
+    answers_of,
+    carried,
+    current,
+    facts_of,
+    files_of,
+    is_same,
+    keeping_of,
+)
 from file_register.interview.steps import QUESTIONS, is_new, kind_of, label_of
 from file_register.models import PersonalFileVersion
 from file_register.services.counting import count_today
 from history.once import once
 from history.writing import Actor
 from organization import rules
+from organization.locks import locked
 from organization.models import Department
 from registry import services as activities
+from registry.cells.guards import version_to_change
 from registry.coming import timeline_of
 from registry.kind_proposals import with_kinds_for
 from registry.models import Activity, ActivityStatus, ActivityVersion
@@ -105,6 +117,24 @@ def change_filing(
         waiting["persons"] = own.pop("persons")  # as the file's `coming_count`
     draft = _change(version, own, reason, None, actor, starts_on)
     return draft, _carry(draft, before, facts_of(draft) | waiting, followers, reason, actor)
+
+
+@transaction.atomic
+def change_cell(
+    version: Version,
+    *,
+    values: Mapping[str, Any],
+    lock: int | None,
+    followers: Sequence[Version],
+    reason: str,
+    actor: Actor,
+    starts_on: date | None = None,
+) -> tuple[Version, list[Version]]:
+    """Do as `change_filing`, for `values` that were typed over the text of `version`. Raises as `version_to_change`."""
+    version = locked(version, actor, f"revise_{kind_of(version).code}")
+    retyped = [name for name in values if name not in ("has_sensitive", "has_my_number")]  # these are asked afresh
+    version_to_change(version, lock=lock, starts_on=starts_on, read_cell=lambda read: answers_of(read, retyped))
+    return change_filing(version, values=values, followers=followers, reason=reason, actor=actor, starts_on=starts_on)
 
 
 def _carry(

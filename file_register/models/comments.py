@@ -48,3 +48,8 @@ class CellComment(TrackedModel):
 
     def __str__(self) -> str:
         return f"{self.label}：{self.text[:40]}"
+
+    @property
+    def place(self) -> str:
+        """A comment on a 記録票 names its cell by this too."""
+        return self.label

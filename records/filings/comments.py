@@ -4,6 +4,8 @@ from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 from functools import cache
 
+from django.urls import reverse
+
 from records.filings.links import part_url, question_url
 from records.filings.topics import column_of
 from records.interview.cells import cell_of
@@ -45,6 +47,10 @@ class PlacedComment:
         """Return its place on 回答の確認, relative to that page."""
         tab = f"?sheet={self.sheet_number}" if self.sheet_number else ""
         return f"{tab}#comment-{self.comment.pk}"
+
+    @property
+    def reply_url(self) -> str:
+        return reverse("answer_comments", args=[self.comment.proposal_id], query={"comment": self.comment.pk})
 
     @property
     def edit_url(self) -> str:

@@ -1,4 +1,4 @@
-"""The forms of one cell: its questions, the day and reason of a 変更, and the reply to a comment."""
+"""The forms of one cell: its questions, the day and reason of a 変更."""
 
 from collections.abc import Sequence
 from datetime import date
@@ -7,7 +7,6 @@ from django import forms
 from django.http import QueryDict
 from django.utils.html import escape
 
-from common.forms import WardForm
 from common.wareki import PartialDate, format_date
 from records.filings.topics import ITEM_FIELDS, Topic, day_field
 from records.interview import stored
@@ -150,7 +149,3 @@ class ChangeForm(CellForm):
         elif self.form.is_valid() and self.starts_on is None:
             self.form.add_error("period_from", "変更後の内容になる日を入力してください。")
         return self.form.is_bound and not self.form.errors
-
-
-class ReplyForm(WardForm):
-    reply = text_box("修正しない理由", rows=2)

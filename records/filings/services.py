@@ -1,13 +1,11 @@
 """Saves one cell through the services of the interview and of a 変更."""
 
 from datetime import date
-from typing import cast
 from uuid import UUID
 
 from django.db import transaction
 
-from common.wareki import format_date
-from history.errors import DomainError, StaleEdit
+from history.errors import DomainError
 from history.once import once
 from history.writing import Actor
 from organization.locks import locked
@@ -22,19 +20,8 @@ from records.register.services.amending import revise_record
 from records.register.services.revisions import START_FIELDS
 from records.sheets.data_categories import FIELDS as CATEGORIES
 from records.sheets.kinds import kind_of
-from registry.coming import timeline_of
-
-
-class OtherVersion(DomainError):
-    """The cell reads otherwise on the day of the change, so what was typed would silently undo that."""
-
-    def __init__(self, version: RecordVersion) -> None:
-        self.version = version
-        first_day = format_date(cast(date, version.valid_from))
-        super().__init__(
-            f"変更する日には、{first_day}からの記録票が有効で、この欄の記載が異なります。"
-            "その記載に合わせて入力を見直し、もう一度ボタンを押してください。"
-        )
+from registry.cells.guards import OtherVersion as OtherVersion
+from registry.cells.guards import require_no_other_reply, version_to_change
 
 
 @transaction.atomic
@@ -68,10 +55,10 @@ def reply_to_comment(proposal: Proposal, *, comment: int, reply: str, actor: Act
     told = proposal.comments.filter(pk=comment, state__in=[CommentState.OPEN, CommentState.DONE]).first()
     if told is None:
         raise DomainError("回答するコメントがありません。「回答の確認」で、コメントを確認してください。")
-    if told.state == CommentState.DONE and told.reply == reply:
-        return told
-    if told.state == CommentState.DONE and told.reply:
-        raise DomainError(f"このコメントには、既に「{told.reply}」と回答しています。「回答の確認」に戻ってください。")
+    if told.state == CommentState.DONE:
+        require_no_other_reply(told.reply, reply)
+        if told.reply == reply:
+            return told
     return told.store_as(actor, action="answer_comments", state=CommentState.DONE, reply=reply)
 
 
@@ -83,12 +70,13 @@ def revise_cell(
     record = locked_record(record, actor, "revise_record")
     if existing := Proposal.objects.filter(token=token).first():
         return existing
-    if page["lock"] != record.lock:
-        raise StaleEdit(record)
-    base = timeline_of(record).base(record, starts_on)
     retyped = page["values"].keys() - START_FIELDS - set(CATEGORIES)
-    if any(getattr(base, name) != getattr(record, name) for name in retyped):
-        raise OtherVersion(base)
+    base = version_to_change(
+        record,
+        lock=page["lock"],
+        starts_on=starts_on,
+        read_cell=lambda version: [getattr(version, name) for name in retyped],
+    )
     title = change_title(base)
     proposal = revise_record(record, title=title, reason=reason, token=token, actor=actor, starts_on=starts_on)
     draft = proposal.records()[0]

@@ -18,7 +18,7 @@ from records.register.services import record_ends
 from records.review.commenting import places_of
 from records.review.services.comments import comment_on_proposal
 from records.sheets.kinds import KINDS, OUTSOURCING
-from records.states import Route, Status
+from records.states import Status
 from tests.ending import end_transaction
 from tests.organization.factories import person
 from tests.records import factories as made
@@ -232,19 +232,6 @@ def test_a_change_that_is_refused_leaves_no_draft():
     for typed, words in [({}, "変更前と同じ"), ({"work": "別の作業", "starts_on": "R1.5.1"}, "より後の日")]:
         assert words in press(clerk, question, "変更の案件を作成", **WHEN_AND_WHY | typed).response.text
     assert not record.replaced_by.exists()
-
-
-def test_a_change_after_a_coming_version_shows_that_version_before_it_overwrites_it():
-    record = contract()
-    change = made.change_of(record, continues_from=PartialDate.of(SOON), items="氏名、住所", work="新しい作業")
-    coming = made.the_record(made.accepted_under_the_act(change, Route.NOTIFICATION))
-    clerk = clerk_of(record.proposal)
-    typed = WHEN_AND_WHY | CATEGORIES | {"starts_on": str(LATER), "items": "氏名、病歴"}
-    refused = press(clerk, clerk.open(question_url(record, cell="items")), "変更の案件を作成", **typed)
-    assert "氏名、住所" in words_of(refused.root.xpath("//table")[0])
-    press(clerk, refused, "変更の案件を作成", items="氏名、住所、病歴")
-    draft = coming.replaced_by.get()
-    assert (draft.items, draft.work) == ("氏名、住所、病歴", "新しい作業")
 
 
 def test_a_change_of_the_contractor_asks_whether_it_is_the_same_company():

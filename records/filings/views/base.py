@@ -40,6 +40,8 @@ def question_context(asked: CellForm) -> dict[str, object]:
     return {
         "record": record,
         "kind": kind_of(record),
+        "entry_kind": kind_of(record).label,
+        "entry_name": record.shown_title,
         "label": label,
         "asked": asked.page,
         "form": asked.form,

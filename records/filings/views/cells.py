@@ -13,7 +13,7 @@ from organization import rules
 from organization.http import SignedInRequest
 from records.filings import services
 from records.filings.comments import PlacedComment, place_comments
-from records.filings.forms import CellForm, ReplyForm
+from records.filings.forms import CellForm
 from records.filings.links import sheet_url
 from records.filings.topics import column_of, find_topic
 from records.filings.views.base import cell_url, filing_url, go_to_cell, question_context
@@ -25,6 +25,7 @@ from records.review.checks.running import Checked, check_file
 from records.sheets.kinds import RecordKind
 from records.sheets.stale import in_words_of
 from records.sheets.views.closing import answer_closed
+from registry.cells.forms import ReplyForm
 from web.new_sections import NewSections, adds_sections
 from web.refusals import refusals_in
 from web.side_effects import side_effects_as_message

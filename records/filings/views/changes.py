@@ -3,6 +3,7 @@
 import builtins
 from copy import copy
 from datetime import date
+from typing import cast
 
 from django.contrib import messages
 from django.http import HttpRequest, HttpResponse, QueryDict
@@ -32,6 +33,8 @@ from records.sheets.forms.by_kind import FORMS
 from records.sheets.forms.records import RecordForm
 from records.sheets.kinds import kind_of
 from records.sheets.stale import in_words_of
+from registry.cells.forms import take_lock_of
+from registry.cells.guards import OtherVersion
 from registry.coming import timeline_of
 from web.refusals import refusals_in
 from web.side_effects import side_effects_as_message
@@ -125,10 +128,10 @@ class ReviseRecordView(RecordFormView):
                 except StaleEdit as stale:
                     context["differences"] = conflicts.conflicts(form, stale.current, asked.values, in_words_of(record))
                     raise
-                except services.OtherVersion as other:
-                    context |= self._turn_to(other.version, asked)
+                except OtherVersion as other:
+                    context |= self._turn_to(cast(RecordVersion, other.version), asked)
                     raise
-        return answer_form(self.request, "records/filings/change.html", context, invalid=form.is_bound)
+        return answer_form(self.request, "records/filings/question.html", context, invalid=form.is_bound)
 
     def _begin(self, asked: ChangeForm) -> HttpResponse:
         given = asked.form.cleaned_data
@@ -146,9 +149,7 @@ class ReviseRecordView(RecordFormView):
 
     def _turn_to(self, version: RecordVersion, asked: ChangeForm) -> dict[str, builtins.object]:
         """Show that version's wording beside what was typed, and send the form to it next time."""
-        data = self.request.POST.copy()
-        data["lock"] = str(version.lock)
-        asked.form.data = data
+        take_lock_of(asked.form, version, self.request.POST)
         return {
             "action": reverse("revise_record", args=[kind_of(version), version.pk], query=self.request.GET),
             "other_wording": conflicts.conflicts(asked.form, version, asked.page.values, in_words_of(version)),

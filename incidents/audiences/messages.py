@@ -9,7 +9,7 @@ from django.db.models import Exists, OuterRef, Subquery
 
 from common.repeated_reads import read_once
 from dispatches.models import Dispatch
-from incidents.audiences.accounts import Account, account_of, owed_changes
+from incidents.audiences.accounts import Account, account_of, compare, owed_changes
 from incidents.audiences.causes import lacks_cause
 from incidents.duties.coverage import has_new_items
 from incidents.duties.past_facts import records_of
@@ -90,6 +90,17 @@ class Log:
             if message.paper or message.reach or not lacks_cause(message.record, now)
         ]
         return next((notice for notice, _ in _last_notices(notices) if lacks_cause(notice.record, now)), None)
+
+    def sequel_readers(self, now: Account) -> list[tuple[Message, int]]:
+        """Return the notices that a further letter follows, each with its number of persons.
+
+        Whoever was told all the present facts is left out, unless that is everybody.
+        """
+        notices = _last_notices(self.to(Audience.PERSONS))
+        behind = [
+            (notice, size) for notice, size in notices if compare(notice.account, now, Audience.PERSONS, with_new=True)
+        ]
+        return behind or notices
 
     def has_reached(self, persons: int) -> bool:
         """Return whether the notices so far have reached that many persons, as far as they were counted."""

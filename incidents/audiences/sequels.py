@@ -8,7 +8,8 @@ from common.repeated_reads import read_once
 from common.wareki import format_date
 from incidents.audiences.accounts import Change, compare, was_printed
 from incidents.audiences.messages import AUDIENCE_OF, Log, Message, logs_of
-from incidents.models import Audience, Incident, Reach, Statement
+from incidents.models import Audience, Incident, Reach, Statement, StatementKind
+from incidents.models.choices import RECOVERED
 from incidents.models.quantities import PERSONS
 from incidents.models.statements import CHANGES, NOT_STATED
 from incidents.publication.polite_style import polite
@@ -55,8 +56,8 @@ def _papers(incident: Incident) -> Log:
 
 
 def is_sequel(statement: Statement) -> bool:
-    """Return whether a new letter or release is titled 続報. A report has its 報告種別."""
-    return not statement.law and earlier_paper(statement, statement.incident) is not None
+    """Return whether a new paper is titled 続報. Its own name tells a 確報 from the report before it."""
+    return statement.kind != StatementKind.FINAL and earlier_paper(statement, statement.incident) is not None
 
 
 def sequel_text(statement: Statement, incidents: Sequence[Incident], *, is_correction: bool = False) -> str:
@@ -68,7 +69,7 @@ def sequel_text(statement: Statement, incidents: Sequence[Incident], *, is_corre
         if lines and not statement.law:
             lines.insert(0, "【前回からの追加・変更】")
         if not (statement.law or is_correction) and (last := earlier_paper(statement, incident)):
-            lines.insert(0, _reference(last))
+            lines.insert(0, _reference(last, incident))
         if lines and incidents[1:]:
             lines.insert(0, f"「{public_title(incident)}」について")
         parts += lines
@@ -104,10 +105,22 @@ def has_former_summary(statement: Statement) -> bool:
     return is_other and then["content"] == now["content"]
 
 
-def _reference(last: Message) -> str:
-    if last.audience == Audience.PERSONS and last.paper:
-        return f"この通知は、{format_date(last.paper.paper_day)}付けの通知の続報です。"
-    return f"この発表は、{format_date(last.day)}の発表の続報です。"
+def has_former_note(report: Statement) -> bool:
+    """Return whether the data were recovered since the last report, while the 内容 that it printed is as it was."""
+    last = last_paper(report, report.incident)
+    if last is None or report.incident.recovery not in RECOVERED:
+        return False
+    then = last.account.facts
+    return bool(then["recovery"] != report.incident.recovery and then["summary"] == report.incident.summary)
+
+
+def _reference(last: Message, incident: Incident) -> str:
+    if last.audience != Audience.PERSONS:
+        return f"この発表は、{format_date(last.day)}の発表の続報です。"
+    now = logs_of((incident.pk,))[incident.pk].present_account(incident)
+    days = {notice.paper.paper_day for notice, _ in _papers(incident).sequel_readers(now) if notice.paper}
+    dated = "または".join(f"{format_date(day)}付け" for day in sorted(days))
+    return f"この通知は、{dated}の通知の続報です。"
 
 
 def _heads_change(report: Statement, last: Message) -> Iterator[Change]:

@@ -3,7 +3,7 @@
 import re
 from collections.abc import Iterator, Sequence
 
-from incidents.audiences.sequels import has_former_summary
+from incidents.audiences.sequels import has_former_note, has_former_summary
 from incidents.models import (
     LEAK_REPORTS,
     Audience,
@@ -47,6 +47,7 @@ def cautions_of(statement: Statement) -> list[str]:
         cautions += _about_timeline(statement)
     if statement.law:
         cautions += _about_contacts_made(statement)
+        cautions += _about_former_note(statement, sections)
     if any(section.key == "replaces" for section in sections) and (note := postings.replacement_note(statement)):
         cautions.append(note)
     if not statement.law and has_former_summary(statement):
@@ -104,6 +105,14 @@ def _about_contacts_made(report: Statement) -> Iterator[str]:
             f"本人への連絡の人数（{most:,}名）が、本人の数（{total.value:,}名）を超えています。"
             "誤りの場合は「報告・通知先」で改め、正しい場合は、その事情を書類に記載してください。"
         )
+
+
+def _about_former_note(report: Statement, sections: Sequence[StatementSection]) -> Iterator[str]:
+    """It may still say 「見つかっていない」, right above the sentence about the recovery."""
+    note = report.incident.summary
+    is_printed = not sections or any(note in section.text for section in sections)
+    if is_printed and has_former_note(report):
+        yield f"回収の状況が変わりましたが、概要の「{note}」は前回の報告のままです。現在も正しいか、確認してください。"
 
 
 def _out_of_style(section: StatementSection) -> list[str]:

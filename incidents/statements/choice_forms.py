@@ -90,11 +90,12 @@ class ChoicesForm(OfferedLinesForm):
             title = f"対応{number}　{event.day.told()}　{event.time}".strip()
             confirmed = event.public_text if event.is_worded else ""
             names += self.offer_line(f"line_{event.pk}", title, f"所管課の記録：{event.text}", event.text, confirmed)
-        for number, row in enumerate(choices.offered_tellings(self.statement), 1):
+        tellings = choices.offered_tellings(self.statement)
+        for number, row in enumerate(tellings, 1):
             entered = {"相手の名称": row.name, "内容": row.note, "実施者": row.by_whom}
             source = "／".join(f"{label}：{text}" for label, text in entered.items() if text)
             title = f"連絡{number}　{row.told_on.told()}"
-            names += self.offer_line(f"telling_{row.pk}", title, source, offered_line(row), row.public_text)
+            names += self.offer_line(f"telling_{row.pk}", title, source, offered_line(row, tellings), row.public_text)
         if self.statement.incident.status == IncidentStatus.OPEN:
             hint = "1行に「日付 内容」。例：12月1日 全校に注意喚起の通知を送付"
             self.fields[_RESPONSES] = text_box("対応の追加", 2, required=False, help_text=hint)

@@ -6,9 +6,10 @@ from django.utils import timezone
 from dispatches import kinds
 from dispatches.models import Dispatch
 from dispatches.services.rows import of_draft
+from incidents.audiences.messages import logs_of
 from incidents.duties.groups import Groups
 from incidents.duties.standing import duties_of
-from incidents.models import Certainty, Reach, Statement
+from incidents.models import Certainty, Incident, Reach, Statement
 from incidents.models.quantities import total_persons
 from incidents.statements.facts import quantities_of
 
@@ -19,9 +20,18 @@ def notice_recipients(statement: Statement) -> tuple[Groups, str, int | None]:
     counted = total_persons(quantities_of(statement.incident))
     sizes = {Reach.OWED: groups.owed, Reach.RETURNED: groups.returned, Reach.TOLD: groups.told}
     reach, number = next(((reach, number) for reach, number in sizes.items() if number), (Reach.OWED, groups.excused))
+    if reach == Reach.TOLD:
+        number = min(_sequel_readers(statement.incident) or number, number)
     if replaced := _replaced(statement):  # it goes to those who had the paper
         return groups, "", replaced.options.get("persons")
     return groups, reach, number if counted and counted.certainty == Certainty.EXACT else None
+
+
+def _sequel_readers(incident: Incident) -> int:
+    """Count those to whom a further letter is news; 0 where a notice was not counted."""
+    log = logs_of((incident.pk,))[incident.pk]
+    sizes = [size for _, size in log.sequel_readers(log.present_account(incident))]
+    return sum(sizes) if all(sizes) else 0
 
 
 def checked_reach(statement: Statement, reach: str, persons: int | None) -> str:

@@ -1,6 +1,6 @@
 """The lines that papers print for the contacts (報告・通知先): their fields, or a line that the office ticks."""
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from copy import copy
 
 from common.wareki import PartialDate
@@ -8,6 +8,7 @@ from dispatches.models import Way
 from incidents.audiences.messages import COMMISSION
 from incidents.duties.standing import duties_of
 from incidents.models import ActorKind, Audience, Means, Reach, Telling
+from incidents.models.tellings import ReportKind
 from incidents.statements.facts import Facts
 from incidents.timeline import printed_rows
 from incidents.timeline.printed_rows import Entry
@@ -24,8 +25,11 @@ _BY_MEANS: dict[str, str] = {
 }
 
 
-def offered_line(telling: Telling) -> str:
-    """Return what the office may tick for outsiders. The department's own words may identify somebody."""
+def offered_line(telling: Telling, others: Iterable[Telling] = ()) -> str:
+    """Return what the office may tick for outsiders. The department's own words may identify somebody.
+
+    `others` are the contacts that are offered with it.
+    """
     addressee = _ADDRESSEES.get(telling.audience, telling.get_audience_display())
     if telling.is_commission:
         addressee = COMMISSION
@@ -33,10 +37,23 @@ def offered_line(telling: Telling) -> str:
         addressee += f"（{telling.persons:,}名）"
     if telling.reach == Reach.UNDELIVERED:
         return f"{addressee}への通知が不達"
-    # Never 通知: the line outlasts an added item, after which these persons no longer count as notified.
-    what = f"{telling.get_report_kind_display()}を提出" if telling.report_kind else "連絡"
     maker = f"{telling.get_made_by_display()}が、" if telling.made_by not in ("", ActorKind.WARD) else ""
-    return maker + _BY_MEANS.get(telling.means, "{}に").format(addressee) + what
+    return maker + _BY_MEANS.get(telling.means, "{}に").format(addressee) + _deed(telling, others)
+
+
+def _deed(telling: Telling, others: Iterable[Telling]) -> str:
+    if telling.report_kind == ReportKind.PROMPT and any(_is_earlier_report(other, telling) for other in others):
+        return "追加の報告を提出"
+    if telling.report_kind:
+        return f"{telling.get_report_kind_display()}を提出"
+    # Never 通知: the line outlasts an added item, after which these persons no longer count as notified.
+    return "再度連絡" if telling.reach in (Reach.RETURNED, Reach.TOLD) else "連絡"
+
+
+def _is_earlier_report(other: Telling, report: Telling) -> bool:
+    if not other.report_kind or other.incident_id != report.incident_id:
+        return False
+    return bool(other.told_on.end and report.told_on.start and other.told_on.end < report.told_on.start)
 
 
 def reported_lines(facts: Facts) -> list[str]:
@@ -79,16 +96,14 @@ def _row(telling: Telling, means: str) -> Entry:
     if maker and telling.by_whom:
         maker += f"（{telling.by_whom}）"
     as_notice = {"": "通知以外の連絡", Reach.UNDELIVERED: "通知の不達"}.get(telling.reach, "本人への通知")
-    values = {
-        "相手": telling.name or whom,
-        "方法": means,
-        "人数": f"{telling.persons:,}名" if telling.persons else "",
-        "実施者": maker or telling.by_whom,
-        "依頼事項": telling.asked,
-        "区分": as_notice,
-    }
-    return Entry(telling.told_on, "", _labelled(values))
+    values = [
+        (telling.name or whom) + (f"（{telling.persons:,}名）" if telling.persons else ""),
+        means,
+        _labelled("実施者", maker or telling.by_whom),
+        _labelled("依頼事項", telling.asked),
+    ]
+    return Entry(telling.told_on, "", _labelled(as_notice, "、".join(filter(None, values))))
 
 
-def _labelled(values: dict[str, str]) -> str:
-    return "、".join(f"{label}：{value}" for label, value in values.items() if value)
+def _labelled(label: str, value: str) -> str:
+    return f"{label}：{value}" if value else ""

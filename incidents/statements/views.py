@@ -42,7 +42,8 @@ from incidents.statements.checks import (
 )
 from incidents.statements.comparison import compare
 from incidents.statements.completion import complete_statement, rewrite_statement, unlisted_measures
-from incidents.statements.forms import CompleteStatementForm, DraftStatementForm, IssueForm, StatementForm
+from incidents.statements.forms import CompleteStatementForm, DraftStatementForm, StatementForm
+from incidents.statements.issue_form import IssueForm
 from incidents.statements.joint_releases import incidents_of, readable
 from incidents.statements.left_report_form import LeftReportForm
 from incidents.statements.paper_kind import CANCELLED, STATEMENTS

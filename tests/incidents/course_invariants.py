@@ -39,7 +39,7 @@ DAY = re.compile(r"(?:令和(?P<year>\d+)年)?(?P<month>\d+)月(?P<day>\d+)日")
 NUMBER = re.compile(r"(?:(?P<sum>通知済み)|(?P<rest>不達|通知しない|未通知))?(?P<number>\d[\d,]*)(?P<unit>名分|.?)")
 # Articles, the numbers of a list, and what `complete` types.
 NO_FIGURE = re.compile(r"第\d+[条項号](の\d+)?|（\d+）|03-0000-0000|6練総情")
-NOTIFIED = re.compile(r"区分：本人への通知|に(続報を|文書で)?通知(しました|（|$)")
+NOTIFIED = re.compile(r"本人への通知：|に(続報を|文書で)?通知(しました|（|$)")
 STAND_IN = re.compile("調査中|検討中|未公表")
 DUTIES = {"prompt": "速報", "final": "確報", "further": "続報", "withdrawal": "取下げ", "notice": "^本人(に|への)通知"}
 

@@ -81,7 +81,7 @@ def called(incident, **values):
 def test_a_report_gives_an_apology_as_a_contact_that_is_not_the_notice(people):
     incident = leak("2名分", "rule43_1", has_special_care=True, actor="contractor", **WORDED)
     called(incident, persons=2, reach="", made_by="contractor", by_whom="現場責任者")
-    row = "相手：本人、方法：訪問、人数：2名、実施者：委託事業者（現場責任者）、区分：通知以外の連絡"
+    row = "通知以外の連絡：本人（2名）、訪問、実施者：委託事業者（現場責任者）"
     for kind in (PROMPT, FINAL):
         lines = texts(draft(incident, kind))["person_response"].splitlines()
         assert lines == [f"{format_date(TODAY)}　{row}", "本人通知の状況：通知済み0名、未通知2名"]
@@ -92,7 +92,7 @@ def test_a_report_counts_a_letter_with_or_without_its_line_and_not_after_a_new_i
     incident = leak("7名分", "rule43_1", has_special_care=True, **WORDED)
     issued(complete(draft(incident, LETTER)), TODAY, means="letter", persons=7, reach="owed")
     row, count = texts(draft(incident, PROMPT))["person_response"].splitlines()
-    assert row.endswith("相手：本人、方法：通知文（郵送）、人数：7名、区分：本人への通知")
+    assert row.endswith("本人への通知：本人（7名）、通知文（郵送）")
     assert count == "本人通知の状況：通知済み7名"
     edited(Incident.objects.get(), "9名分", data_items="氏名、住所、口座番号", item_change="added")
     assert texts(draft(incident, PROMPT))["person_response"].endswith("通知済み0名、追加の内容が未通知7名、未通知2名")

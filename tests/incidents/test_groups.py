@@ -108,7 +108,7 @@ def test_d4_an_exemption_covers_its_number(office):
     assert (numbers(incident), duties(incident).open_points) == ((105, 0, 15, 0), [])
     incident.refresh_from_db()
     said = texts(drafted(incident, FINAL, "act", TODAY))["person_response"]
-    assert ("人数：5名、区分：通知の不達" in said, "15名：本人への通知が困難" in said) == (True, True)
+    assert ("通知の不達：本人（5名）" in said, "15名：本人への通知が困難" in said) == (True, True)
 
 
 def test_neither_an_edited_nor_an_earlier_telling_names_more_persons_than_are_left(office):

@@ -1,0 +1,78 @@
+"""The form by which a paper is issued, with its line among the contacts."""
+
+from typing import Any
+
+from django import forms
+from django.utils import timezone
+
+from common.explicit_answers import ask, was_asked
+from common.wareki import format_date
+from dispatches.forms import LATER
+from incidents.duties.forms.tellings import MOST_PERSONS
+from incidents.models import LEAK_REPORTS, Reach, Statement
+from incidents.statements.paper_kind import RECIPIENTS
+from incidents.statements.recipients import notice_recipients
+from web.forms import CaseForm, day_box
+
+
+class IssueForm(CaseForm):
+    """書類の発出."""
+
+    issued_on = day_box("発出日")
+    allow_missing = forms.BooleanField(
+        label="外字・未対応文字を〓で印刷する",
+        required=False,
+    )
+    facts_checked = forms.BooleanField(widget=forms.HiddenInput, required=False)  # a released POST may send it
+    lock = forms.IntegerField(widget=forms.HiddenInput)
+
+    def __init__(self, *args: Any, statement: Statement, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        ask(self.fields["issued_on"], required=False)
+        if statement.kind in RECIPIENTS:
+            self._ask_about_telling(statement)
+
+    def arguments(self) -> dict[str, Any]:
+        """The day of a released POST may still give way to that of the sending."""
+        return super().arguments() | {"keeps_day": was_asked(self, "issued_on")}
+
+    def _ask_about_telling(self, statement: Statement) -> None:
+        is_report = statement.kind in LEAK_REPORTS
+        self.fields["records_telling"] = forms.BooleanField(
+            label="「報告・通知先」にも記録する",
+            required=False,
+            initial=True,
+            help_text="送付を登録したときに、送付日の日付で記録します。",
+        )
+        self.SECTIONS = (("報告・通知先への記録", ("records_telling",)),)
+        if not is_report:
+            groups, reach, number = notice_recipients(statement)
+            heading = f"送る人数（{number:,}人）の変更" if number else "送る人数の変更"
+            self.SECTIONS = ((heading, ("persons", "records_telling")),)
+            self.fields["reach"] = forms.ChoiceField(
+                label="通知の相手",
+                choices=[choice for choice in Reach.choices if choice[0] != Reach.UNDELIVERED],
+                required=False,
+                initial=reach,
+                widget=forms.RadioSelect if reach and (groups.reached or groups.gap) else forms.HiddenInput,
+                help_text=f"{groups}通知済みの本人に再度送る場合は、通知した人数は増えません。",
+            )
+            self.fields["persons"] = forms.IntegerField(
+                label="送る人数",
+                required=False,
+                min_value=1,
+                max_value=MOST_PERSONS,
+                initial=number,
+                help_text="空欄は全員です。一部の本人に送る場合は、残りの通知が「対応の手順」に残ります。",
+            )
+
+    def clean(self) -> dict[str, Any]:
+        """A day of sending is not dropped silently."""
+        if self.cleaned_data.get("sending") == LATER and self.cleaned_data.get("sent_on"):
+            self.add_error("sending", "送付日が入力されています。送付済みの場合は、その旨を選択してください。")
+        return self.cleaned_data
+
+    @classmethod
+    def of(cls, statement: Statement) -> dict[str, Any]:
+        """What the boxes show when the page opens."""
+        return {"issued_on": format_date(timezone.localdate()), "lock": statement.lock}

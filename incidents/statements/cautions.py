@@ -7,7 +7,6 @@ from incidents.audiences.sequels import has_former_note, has_former_summary
 from incidents.models import (
     LEAK_REPORTS,
     Audience,
-    Counted,
     Statement,
     StatementKind,
     StatementSection,
@@ -21,9 +20,10 @@ from incidents.publication import postings
 from incidents.publication.polite_style import is_all_plain, plain_sentences
 from incidents.publication.publishing import names_in
 from incidents.publication.wording import FOR_OUTSIDE, is_worded
+from incidents.statements.changes import day_at_issue
 from incidents.statements.checks import sections_to_edit
 from incidents.statements.contacts import leavers_in, printed_contact
-from incidents.statements.facts import facts_of, quantities_of
+from incidents.statements.facts import facts_of
 from incidents.statements.joint_releases import incidents_of
 from incidents.statements.joint_sections import CASE, layout_key
 from incidents.statements.outside import MEASURES_LEAD, public_lines
@@ -94,13 +94,10 @@ def _about_timeline(release: Statement) -> Iterator[str]:
 
 def _about_contacts_made(report: Statement) -> Iterator[str]:
     """A contact keeps its number when the count falls, and only a person knows which of the two is right."""
-    incident = report.incident
-    total = total_persons([row for row in quantities_of(incident) if row.counted == Counted.AFFECTED])
-    if not total or not total.value:
-        return
-    contacts = incident.tellings.as_of(report.paper_day).filter(audience=Audience.PERSONS)
-    most = max((row.persons or 0 for row in contacts), default=0)
-    if most > total.value:
+    facts = facts_of(report.incident, day_at_issue(report.paper_day))
+    total = total_persons(facts.counts)
+    most = max((row.persons or 0 for row in facts.tellings if row.audience == Audience.PERSONS), default=0)
+    if total and total.value and most > total.value:
         yield (
             f"本人への連絡の人数（{most:,}名）が、本人の数（{total.value:,}名）を超えています。"
             "誤りの場合は「報告・通知先」で改め、正しい場合は、その事情を書類に記載してください。"

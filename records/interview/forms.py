@@ -15,9 +15,9 @@ from records.contracts.forms import company_question
 from records.interview import script, stored
 from records.interview.causes import cause_of_question
 from records.interview.script import Question
-from records.interview.shared_answers import shared_line
+from records.interview.shared_answers import received_items_note, shared_line, shared_sheets
 from records.interview.steps import followers, linkages_beside
-from records.models import OutsourcingVersion, RecordVersion
+from records.models import LinkageVersion, OutsourcingVersion, RecordVersion
 from records.review.checks.items import split_items
 from records.review.services.completeness import missing_fields
 from records.sheets import activity_values, data_categories
@@ -35,6 +35,7 @@ from registry.models import ActivityVersion
 from web.interview import CHIPS, Block
 
 _NOTHING_KEPT = "nothing_kept"
+_NO_SYSTEM = "no_system"
 _NUMBERED = re.compile(r"[(（]?(\d+)[)）.．]?\s*(.+)")
 
 
@@ -131,7 +132,7 @@ class PageForm:
             )
         for question in self.choices:
             self._offer(question)
-        self._drop_contrary_choice(records)
+        self._drop_contrary_choices(records)
         form.needed = form.needed - {*targets} | {"volume", *(one.key for one in self.choices)}
         if self.items:
             form.needed -= {"kinds"}  # they are proposed from the items
@@ -143,12 +144,13 @@ class PageForm:
         self.blocks = [
             replace(
                 self._block(question),
-                cause=cause_of_question(question, record),
+                cause=cause_of_question(question, record) or received_items_note(record, question, records, following),
                 shared=shared_line(record, question, records, following),
                 is_alone=question in self.alone,
             )
             for question in questions
         ]
+        self.shared_sheets = shared_sheets(record, questions, records, following)
         if data is None and form.fields.keys() & {"linked_on", "period_from", "volume", "persons"}:
             self._fill_from(activity_values.activity_of(record))
         self._fill_from_earlier_sheet(records)
@@ -237,14 +239,21 @@ class PageForm:
         )
         self.form.optional_notes = self.form.optional_notes | {f"{question.key}_other": "「その他」の場合"}
 
-    def _drop_contrary_choice(self, records: Sequence[RecordVersion]) -> None:
-        """A company that stores the data in its cloud cannot keep nothing. A released POST is still accepted."""
-        if "erasure" not in self.form.fields or self.form["erasure"].initial == _NOTHING_KEPT:
+    def _drop_contrary_choices(self, records: Sequence[RecordVersion]) -> None:
+        """A linkage is a system, and a cloud cannot keep nothing. A released POST is still accepted."""
+        if self.form.fields.keys().isdisjoint(["logs", "outage", "erasure"]):
             return
-        answers = [script.questions()["cloud"].answer(linkage) for linkage in linkages_beside(self.record, records)]
-        if ["yes"] in answers:
-            widget = self.form.fields["erasure"].widget
-            widget.choices = [(code, label) for code, label in widget.choices if code != _NOTHING_KEPT]
+        linkages = linkages_beside(self.record, records)
+        if linkages or isinstance(self.record, LinkageVersion):
+            self._drop_choice("logs", _NO_SYSTEM)
+            self._drop_choice("outage", _NO_SYSTEM)
+        if any(script.questions()["cloud"].answer(linkage) == ["yes"] for linkage in linkages):
+            self._drop_choice("erasure", _NOTHING_KEPT)
+
+    def _drop_choice(self, key: str, dropped: str) -> None:
+        if key in self.form.fields and self.form[key].initial != dropped:
+            widget = self.form.fields[key].widget
+            widget.choices = [(code, label) for code, label in widget.choices if code != dropped]
 
     def _block(self, question: Question) -> Block:
         form = self.form
@@ -316,6 +325,10 @@ class PageForm:
         elif is_strict and not ticked:
             self.form.add_error(question.key, "選択してください。分からない場合は「未確認」を選択します。")
         return [stored.OWN + own if one == stored.OTHER else one for one in ticked]
+
+    @property
+    def shared_blocks(self) -> list[Block]:
+        return [block for block in self.blocks if block.shared]
 
     @property
     def sentences(self) -> list[tuple[str, str, str, bool]]:

@@ -1,4 +1,4 @@
-"""The line beside a question that names the other sheets which its answer fills."""
+"""Which other sheets the answers of a page fill, so that the page can say so before they are saved."""
 
 from collections.abc import Iterator, Mapping, Sequence
 
@@ -10,26 +10,43 @@ from records.sheets.carrying import gaps_for, said_on
 from records.sheets.handled_items import without_received
 from records.sheets.kinds import kind_of, sheet_name
 
+Following = Mapping[RecordVersion, Sequence[Question]]
+
+
+def shared_sheets(
+    record: RecordVersion, questions: Sequence[Question], records: Sequence[RecordVersion], following: Following
+) -> list[str]:
+    """Return the names of the sheets that any of `questions` fills."""
+    others = [other for question in questions for other, _ in _filled(record, question, records, following)]
+    return [_name_of(other, records) for other in dict.fromkeys(others)]
+
 
 def shared_line(
-    record: RecordVersion,
-    question: Question,
-    records: Sequence[RecordVersion],
-    following: Mapping[RecordVersion, Sequence[Question]],
+    record: RecordVersion, question: Question, records: Sequence[RecordVersion], following: Following
 ) -> str:
-    """Return an empty text for an answer that stays on its own sheet."""
+    """Return the cells that an answer fills; an empty text for one that stays on its own sheet."""
     places = []
-    caution = ""
     for other, names in _filled(record, question, records, following):
         kind = kind_of(other)
-        number = sharing.number_of(other, records)
-        place = f"{number}枚目の{sheet_name(other)}" if number else kind.label
+        place = _name_of(other, records)
         if len(names) == 1 and kind is not kind_of(record):
             place += f"の「{kind.label_of(names[0])}」"
         places.append(place)
+    return "、".join(places)
+
+
+def received_items_note(
+    record: RecordVersion, question: Question, records: Sequence[RecordVersion], following: Following
+) -> str:
+    for other, names in _filled(record, question, records, following):
         if "provided_items" in names and _lists_received_items(record, other):
-            caution = "受け取る項目は、電算結合記録票で変更してください。"
-    return f"{'、'.join(places)}にも反映します。{caution}" if places else ""
+            return "受け取る項目は、電算結合記録票で変更してください。"
+    return ""
+
+
+def _name_of(sheet: RecordVersion, records: Sequence[RecordVersion]) -> str:
+    number = sharing.number_of(sheet, records)
+    return f"{number}枚目の{sheet_name(sheet)}" if number else kind_of(sheet).label
 
 
 def _lists_received_items(contract: RecordVersion, linkage: RecordVersion) -> bool:
@@ -45,10 +62,7 @@ def contracts_beside(linkage: LinkageVersion, records: Sequence[RecordVersion]) 
 
 
 def _filled(
-    record: RecordVersion,
-    question: Question,
-    records: Sequence[RecordVersion],
-    following: Mapping[RecordVersion, Sequence[Question]],
+    record: RecordVersion, question: Question, records: Sequence[RecordVersion], following: Following
 ) -> Iterator[tuple[RecordVersion, list[str]]]:
     names = question.names(record)
     if isinstance(record, LinkageVersion) and "received_items" in names:

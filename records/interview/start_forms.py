@@ -5,6 +5,7 @@ from copy import deepcopy
 from datetime import date
 
 from django import forms
+from django.forms.boundfield import BoundWidget
 from django.http import QueryDict
 
 from common.forms import WardForm
@@ -17,6 +18,7 @@ from records.sheets.kinds import KINDS, OUT_OF_PURPOSE, OUTSOURCING, RecordKind
 from web.interview import CHIPS
 
 NEW_ACTIVITY = "activity"
+_COMPANIONS = {"linkage": "outsourcing", "outsourcing": "linkage"}
 _EXAMPLES = {
     "outsourcing": "通知書の印刷と封入、データ入力、窓口の受付、公の施設の指定管理",
     "linkage": "クラウドサービスの利用、金融機関へのオンライン照会",
@@ -53,6 +55,7 @@ class BusinessForm(QuestionsForm):
     def __init__(self, data: QueryDict | None, *, kinds: Sequence[RecordKind], actor: User, day: date) -> None:
         super().__init__(data, actor=actor, day=day)
         further = [(code, words) for code, words in intentions() if KINDS[code] not in kinds]
+        self._companion = next((_COMPANIONS[kind.code] for kind in kinds if kind.code in _COMPANIONS), "")
         added = data.getlist("further_kinds") if data else []
         kinds = [KINDS[code] for code, _ in intentions() if KINDS[code] in kinds or code in added]
         self.kinds = list(kinds)
@@ -68,12 +71,24 @@ class BusinessForm(QuestionsForm):
                 label="併せて行うこと",
                 choices=further,
                 required=False,
-                widget=forms.CheckboxSelectMultiple({"class": "boxes-v"}),
+                widget=forms.CheckboxSelectMultiple,
             )
         self.fields["makes_file"].widget.attrs |= CHIPS
         for field in self.fields.values():
             field.label = str(field.label).split("\u3000")[-1]  # without its number in the questionnaire
         pages()[kinds[0].code][0].questions[-1].word(self["purpose"])
+
+    @property
+    def usual_companion(self) -> BoundWidget | None:
+        """Return the tick for a 電算結合's 外部委託, or the reverse. These two are mostly filed together."""
+        return next((tick for tick in self._further_ticks() if tick.data["value"] == self._companion), None)
+
+    @property
+    def rare_companions(self) -> list[BoundWidget]:
+        return [tick for tick in self._further_ticks() if tick.data["value"] != self._companion]
+
+    def _further_ticks(self) -> list[BoundWidget]:
+        return self["further_kinds"].subwidgets if "further_kinds" in self.fields else []
 
     def clean(self) -> dict[str, object]:
         self.cleaned_data["kind"] = [kind.code for kind in self.kinds]

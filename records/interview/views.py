@@ -130,6 +130,7 @@ def answer_questions(
         questions = list(current.questions)
     if is_released and kind is OUTSOURCING:
         questions = _as_released(questions, request.POST)
+    questions += _no_longer_asked(page, questions, request.POST)
     if not questions:
         return go_to(request, "resume_proposal", pk=record.proposal_id)
     versions = ActivityVersion.objects.filter(activity=getattr(record, "providing_activity_id", record.activity_id))
@@ -171,6 +172,12 @@ def answer_questions(
         "examples": [one for found in similar.values() for one in found[:2]],
     }
     return answer_form(request, "records/interview_page.html", context, invalid=form.is_bound)
+
+
+def _no_longer_asked(page: script.Page, asked: Sequence[script.Question], data: QueryDict) -> list[script.Question]:
+    """A released form sends the handling of delicate items after 「含まない」 too."""
+    unasked = [question for question in page.questions if question not in asked]
+    return [question for question in unasked if question.when == "sensitive" and question.key in data]
 
 
 def _as_released(questions: Sequence[script.Question], data: QueryDict) -> list[script.Question]:

@@ -56,10 +56,14 @@ class TestACloudService:
     def test_a_shared_answer_names_the_other_cell_and_can_be_kept_from_it(self, client, sheets):
         contract, linkage = sheets
         clerk_of(client, contract.proposal.department)
-        lines = texts(client.get(address(contract, "purpose")), "shared-answer")
-        assert "電算結合記録票の「電算結合の目的」にも反映します" in lines[1]
-        (line,) = texts(client.get(address(linkage, "items")), "shared-answer")
-        assert "外部委託記録票の「取り扱う個人情報」" in line
+        page = client.get(address(contract, "purpose"))
+        (shared_answers,) = texts(page, "shared-answers")
+        assert (page.text.count("反映します"), "電算結合記録票にも反映します" in shared_answers) == (1, True)
+        assert "反映先：電算結合記録票の「電算結合の目的」" in shared_answers
+        assert (
+            "外部委託記録票の「取り扱う個人情報」" in texts(client.get(address(linkage, "items")), "shared-answers")[0]
+        )
+        assert "システムを使わない" not in client.get(address(contract, "handling")).text
         assert "受け取る項目は、電算結合記録票で変更してください" in client.get(address(contract, "items")).text
         send(client, contract, "items", items="住所", volume="約9人", handover="line", alone="items")
         linkage.refresh_from_db()

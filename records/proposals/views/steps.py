@@ -1,9 +1,12 @@
 """The pages of a proposal's results, undos and withdrawal, and of the providing department's answer."""
 
+from typing import Any
+
+from django.urls import reverse
 from django.utils.functional import cached_property
 
 from records.models import OutOfPurposeUseVersion, Proposal, RecordVersion
-from records.proposals.forms.steps import ConfirmForm, DecideForm, FulfilForm, RejectForm, ReportForm
+from records.proposals.forms.steps import ConfirmForm, DecideForm, FulfilForm, RejectForm, ReportForm, WithoutFieldsForm
 from records.proposals.services import conditions, settling, steps, undoing
 from records.proposals.views.step_base import StepView
 from records.states import Status
@@ -142,6 +145,9 @@ class ConfirmProvisionView(ProviderStepView):
     submit_label = "確認"
     explanation = "提供する側の課として、この目的外利用に支障がないことを確認します。"
     success_message = "提供課の確認を登録しました。"
+
+    def page_context(self, form: WithoutFieldsForm) -> dict[str, Any]:
+        return super().page_context(form) | {"objection_url": reverse("object_to_provision", args=[self.object.pk])}
 
 
 class ObjectToProvisionView(ProviderStepView):

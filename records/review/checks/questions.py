@@ -2,10 +2,12 @@
 
 from records.interview.unconfirmed import confirmed_part
 from records.models import RecordVersion
+from records.models.grounds import SensitiveData
 from records.review.checks.base import Finding, Passage, Rule, Spot, of_parts
 from records.review.checks.items import Item, read_items, received_items
 from records.review.checks.reading import Facet, Reading, folded, sentences, text_of, together, told
 from records.sheets.kinds import LINKAGE, OUTSOURCING
+from registry.kinds import SENSITIVE_WORDS
 
 MINUTES = "審議会 会議要録（平成25年1月17日）"
 BOTH = frozenset({LINKAGE.code, OUTSOURCING.code})
@@ -135,6 +137,8 @@ def _sensitive(reading: Reading) -> Finding | None:
     told_of = [reading.facet(Facet.MEASURES), *(folded(one.linkage_form) for one in reading.of_kinds(ONLY_LINKAGE))]
     measures = "\n".join([*told_of, *(one for one in sentences(reading.text) if told(_RESTRICTED, one))])
     named = [item for item in all_items(reading) if _needs_a_word(item, measures)]
+    if all(record.sensitive_data == SensitiveData.NO for record in reading.records):
+        named = [item for item in named if item.is_free_text or not SENSITIVE_WORDS.search(item.text)]
     names = "、".join(dict.fromkeys(_shown(item) for item in named))
     atoms = {item.atoms for item in named}
     spots = tuple(Spot(one) for one in reading.records if atoms & {item.atoms for item in _items_of(one)})

@@ -1,0 +1,63 @@
+"""The interview asks only what the case needs, and offers the usual answers in plain view."""
+
+import pytest
+from django.urls import reverse
+from lxml import html
+
+from organization.models import Role
+from records.models.out_of_purpose import Confirmation
+from records.review.checks.running import check_file
+from records.sheets.kinds import LINKAGE, OUT_OF_PURPOSE, OUTSOURCING
+from tests.organization.factories import person
+from tests.records import factories as made
+from tests.records.test_filings import press
+from tests.records.test_interview import address, clerk_of, send
+from tests.visiting import Visitor
+
+pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("module_layouts")]
+
+
+def drafted(client, kind, **values):
+    record = made.the_record(made.draft(kind, **values))
+    clerk_of(client, record.proposal.department)
+    return record
+
+
+@pytest.mark.parametrize(("first", "companion"), [("linkage", "outsourcing"), ("outsourcing", "linkage")])
+def test_a_linkage_and_its_contract_are_offered_together_without_unfolding(client, first, companion):
+    clerk_of(client, made.section("収納課"))
+    page = client.get(reverse("find_procedures"), {"kind": first, "started": made.token()})
+    ticks = "//input[@name='further_kinds'][not(ancestor::details)]/@value"
+    assert html.fromstring(page.text).xpath(ticks) == [companion]
+
+
+def test_after_not_included_no_sensitive_item_is_asked_about_but_a_released_answer_is_kept(client):
+    record = drafted(client, LINKAGE, provided_items="氏名、病歴", received_items="なし", sensitive_data="no")
+    assert client.get(address(record, "further")).status_code == 303
+    made.edited(record, provided_items="氏名、病歴、備考")
+    page = client.get(address(record, "further"))
+    assert ("項目に「備考」があるため" in page.text, "病歴" in page.text) == (True, False)
+    record.refresh_from_db()
+    made.edited(record, provided_items="氏名、病歴")
+    send(client, record, "further", restriction="restricted")
+    assert record.answers["restriction"] == ["restricted"]
+
+
+def test_a_contract_without_a_system_settles_logs_and_outages_and_prints_nothing_of_them(client):
+    record = drafted(client, OUTSOURCING, work="システムに入力する帳票の運搬", protection="")
+    assert client.get(address(record, "handling")).text.count('value="no_system"') == 2
+    send(client, record, "handling", contact="none", erasure="nothing_kept", logs="no_system", outage="no_system")
+    assert record.protection.splitlines() == [
+        "相手方の従事者は、個人情報を閲覧しない。",
+        "相手方には、個人情報を保存しない。",
+    ]
+    assert {"K2", "K6"}.isdisjoint(result.rule.code for result in check_file(record.proposal).found)
+
+
+def test_the_provider_objects_from_the_page_where_it_confirms():
+    use = made.the_record(made.submitted(OUT_OF_PURPOSE))
+    provider = Visitor(person(Role.CLERK, use.providing_department))
+    objection = press(provider, provider.open(reverse("confirm_provision", args=[use.pk])), "異議の申出")
+    press(provider, objection, "異議の申出", reason="項目が多すぎます。")
+    use.refresh_from_db()
+    assert (use.confirmation, use.confirmation_note) == (Confirmation.OBJECTED, "項目が多すぎます。")

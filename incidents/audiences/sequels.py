@@ -68,6 +68,8 @@ def sequel_text(statement: Statement, incidents: Sequence[Incident], *, is_corre
         lines = [f"・{row.line}" for row in rows if row.is_ticked]
         if lines and not statement.law:
             lines.insert(0, "【前回からの追加・変更】")
+        if lines and statement.kind == StatementKind.PRESS_RELEASE and not incidents[1:]:
+            lines.append("【事故の概要】")  # the lead that follows has no heading of its own
         if not (statement.law or is_correction) and (last := earlier_paper(statement, incident)):
             lines.insert(0, _reference(last, incident))
         if lines and incidents[1:]:

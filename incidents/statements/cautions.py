@@ -19,9 +19,10 @@ from incidents.models.statements import OWN_WORDS, UNKNOWN_YET
 from incidents.publication import postings
 from incidents.publication.polite_style import is_all_plain, plain_sentences
 from incidents.publication.publishing import names_in
-from incidents.publication.wording import FOR_OUTSIDE, is_worded
+from incidents.publication.wording import FOR_OUTSIDE, OPEN_ADDRESSES, is_worded
 from incidents.statements.changes import day_at_issue
 from incidents.statements.checks import sections_to_edit
+from incidents.statements.completeness import states_a_fact
 from incidents.statements.contacts import leavers_in, printed_contact
 from incidents.statements.facts import facts_of
 from incidents.statements.joint_releases import incidents_of
@@ -46,8 +47,9 @@ def cautions_of(statement: Statement) -> list[str]:
         cautions += _about_joined_incidents(statement)
         cautions += _about_timeline(statement)
     if statement.law:
-        cautions += _about_contacts_made(statement)
         cautions += _about_former_note(statement, sections)
+        cautions += _about_harmless_report(statement, sections)
+    cautions += _about_other_numbers(statement)
     if any(section.key == "replaces" for section in sections) and (note := postings.replacement_note(statement)):
         cautions.append(note)
     if not statement.law and has_former_summary(statement):
@@ -92,15 +94,40 @@ def _about_timeline(release: Statement) -> Iterator[str]:
         yield "経緯を1行も記載していません。記載する場合は、「対外的な件名と概要」で行にチェックを入れてください。"
 
 
-def _about_contacts_made(report: Statement) -> Iterator[str]:
-    """A contact keeps its number when the count falls, and only a person knows which of the two is right."""
-    facts = facts_of(report.incident, day_at_issue(report.paper_day))
+def _about_other_numbers(statement: Statement) -> Iterator[str]:
+    """These keep their numbers when the count changes, and only a person knows which of the two is right."""
+    facts = facts_of(statement.incident, day_at_issue(statement.paper_day))
     total = total_persons(facts.counts)
-    most = max((row.persons or 0 for row in facts.tellings if row.audience == Audience.PERSONS), default=0)
-    if total and total.value and most > total.value:
+    if not (total and total.value):
+        return
+    contacts = [row for row in facts.tellings if row.audience == Audience.PERSONS and row.persons]
+    if not statement.law:  # other papers print only a ticked line, and a letter none
+        is_letter = statement.kind == StatementKind.NOTICE
+        contacts = [row for row in contacts if not is_letter and f"{row.persons:,}名" in row.public_text]
+    most = max((row.persons or 0 for row in contacts), default=0)
+    if most > total.value:
         yield (
             f"本人への連絡の人数（{most:,}名）が、本人の数（{total.value:,}名）を超えています。"
             "誤りの場合は「報告・通知先」で改め、正しい場合は、その事情を書類に記載してください。"
+        )
+    receivers = statement.incident.receivers
+    if receivers and receivers != total.value and statement.incident.channel in OPEN_ADDRESSES:
+        yield (
+            f"受け取った方の人数（{receivers:,}名）が、本人の数（{total.value:,}名）と異なります。"
+            "誤りの場合は、事故の編集で改めてください。"
+        )
+
+
+def _about_harmless_report(report: Statement, sections: Sequence[StatementSection]) -> Iterator[str]:
+    """Its head and its sentence that nothing leaked contradict each other, unless the office explains them."""
+    incident = report.incident
+    if not incident.is_harmless or not facts_of(incident, day_at_issue(report.paper_day)).heads:
+        return
+    explanations = [section.text for section in sections if section.key in (OWN_WORDS, "other")]
+    if not any(map(states_a_fact, explanations)):
+        yield (
+            "「該当する事態」と「漏えい、滅失および毀損はありません」の両方を記載します。"
+            "報告の対象とした理由（おそれがあった期間など）を、報告の説明か「その他参考となる事項」に記載してください。"
         )
 
 

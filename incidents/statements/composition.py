@@ -13,6 +13,7 @@ from common.leaks import DATA_NAMES, NOTICE_ARTICLES, Law
 from common.publication import awaits_upload
 from common.wareki import format_date
 from incidents.models import (
+    ActorKind,
     CauseCertainty,
     Counted,
     IncidentStatus,
@@ -80,7 +81,7 @@ def draft(facts: Facts, law: str, wording: Wording) -> list[Drafted]:
         is_item = spec["style"] != "head" and (spec.get("number", True) or spec["key"] in DETAILS)
         if not text and law and is_item and spec["heading"] and facts.incident.status == IncidentStatus.CANCELLED:
             text = WITHDRAWN
-        found.append(Drafted(spec["key"], _named(spec["heading"], law), spec["style"], text))
+        found.append(Drafted(spec["key"], _heading(facts, spec), spec["style"], text))
     return found
 
 
@@ -119,6 +120,14 @@ def issuer_of(*all_facts: Facts) -> str:
 def _named(words: str, law: str) -> str:
     """What the law of a report calls the data."""
     return words.replace("{data}", DATA_NAMES[Law(law or Law.ACT)])
+
+
+def _heading(facts: Facts, spec: Spec) -> str:
+    """What a contractor did must not stand under 区の対応."""
+    incident = facts.incident
+    if spec["heading"] == Strand.RESPONSE.label and incident.actor != ActorKind.WARD and incident.has_private_note:
+        return "これまでの対応"
+    return _named(spec["heading"], facts.law)
 
 
 def _text(facts: Facts, law: str, spec: Spec, wording: Wording) -> str:

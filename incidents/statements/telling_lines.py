@@ -47,7 +47,9 @@ def _deed(telling: Telling, others: Iterable[Telling]) -> str:
     if telling.report_kind:
         return f"{telling.get_report_kind_display()}を提出"
     # Never 通知: the line outlasts an added item, after which these persons no longer count as notified.
-    return "再度連絡" if telling.reach in (Reach.RETURNED, Reach.TOLD) else "連絡"
+    # The line of a letter that was issued here has its group as its name.
+    is_repeat = any(telling.reach == reach or telling.name == reach.label for reach in (Reach.RETURNED, Reach.TOLD))
+    return "再度連絡" if is_repeat else "連絡"
 
 
 def _is_earlier_report(other: Telling, report: Telling) -> bool:

@@ -1,20 +1,25 @@
 """A lost list is found with a further sheet: what the second report, letter and release then say."""
 
+import re
 from datetime import timedelta
 
 import pytest
 
 from common.wareki import format_date
-from incidents.models import Incident, StatementKind, Telling
+from history.writing import SYSTEM
+from incidents.models import Incident, Statement, StatementKind, Telling
+from incidents.publication.wording import OPEN_ADDRESSES
 from incidents.statements.cautions import cautions_of
+from incidents.statements.particulars import HARMS
 from incidents.statements.recipients import notice_recipients
 from incidents.statements.telling_lines import offered_line
 from tests.incidents.factories import edited, sent
 from tests.incidents.test_audiences import FACTS
 from tests.incidents.test_desk import TODAY, _people, leak
-from tests.incidents.test_entered_statements import FINAL, LETTER, PROMPT, called, draft
+from tests.incidents.test_entered_statements import FINAL, LETTER, PROMPT, RELEASE, called, draft, whole, written
 from tests.incidents.test_statements import complete, drafted, issued, texts
 from tests.wards import shared
+from tests.writes import rolled_back
 
 pytestmark = pytest.mark.django_db
 EARLIER = TODAY - timedelta(days=2)
@@ -26,9 +31,9 @@ def change(figures, **values):
     return edited(Incident.objects.get(), figures, reason="判明したため", **values)
 
 
-def letter(day, persons):
+def letter(day, persons, reach="owed"):
     paper = complete(drafted(Incident.objects.get(), LETTER, "", day=day))
-    issued(paper, day, facts_checked=True, records_telling=True, means="letter", reach="owed", persons=persons)
+    issued(paper, day, facts_checked=True, records_telling=True, means="letter", reach=reach, persons=persons)
 
 
 def test_a_further_letter_is_offered_for_those_to_whom_it_is_news_and_names_their_letters(people):
@@ -39,6 +44,10 @@ def test_a_further_letter_is_offered_for_those_to_whom_it_is_news_and_names_thei
     sequel = draft(incident, LETTER)
     assert notice_recipients(sequel)[1:] == ("told", 128)
     assert texts(sequel)["changes"] == f"この通知は、{format_date(EARLIER)}付けの通知の続報です。"
+    assert [offered_line(row)[-5:] for row in Telling.objects.all()] == ["文書で連絡"] * 2
+    with rolled_back():
+        letter(TODAY, 128, reach="told")
+        assert offered_line(Telling.objects.latest("pk")) == "対象の方（128名）に文書で再度連絡"
     change("142名分", cause="持出しの確認不足")
     sequel = draft(incident, LETTER)
     assert notice_recipients(sequel)[1:] == ("told", 142)
@@ -71,3 +80,27 @@ def test_the_offered_lines_tell_a_second_report_and_a_second_letter_from_the_fir
         "個人情報保護委員会に報告フォームで追加の報告を提出",
         "対象の方（128名）に文書で再度連絡",
     ]
+
+
+def test_a_report_that_has_a_head_and_no_leak_asks_for_the_offices_explanation(people):
+    incident = leak("128名分", **FACTS)
+    sent(incident, StatementKind.PROMPT, EARLIER, "act")
+    change("128名分", **dict.fromkeys(HARMS, "no"))
+    report = complete(draft(incident, FINAL))
+    report.sections.get(key="own_words").store_as(SYSTEM, action="edit_statement", text="")
+    assert "報告の対象とした理由" in "".join(cautions_of(Statement.objects.get(pk=report.pk)))
+    written(people[0], report, text_own_words="発見までの間は、漏えいのおそれがありました。")
+    assert cautions_of(Statement.objects.get(pk=report.pk)) == []
+
+
+def test_a_release_warns_of_numbers_that_stayed_behind_and_keeps_a_contractor_from_under_the_wards_heading(people):
+    incident = leak("46名分", actor="contractor", receivers=46, **FACTS | {"channel": min(OPEN_ADDRESSES)})
+    contact = called(incident, persons=46, reach="", made_by="contractor")
+    sent(incident, RELEASE, EARLIER)
+    change("44名分")
+    release = draft(incident, RELEASE)
+    assert ["46名" in caution for caution in cautions_of(release)].count(True) == 1
+    ticks = {f"adopt_telling_{contact.pk}": "on", "change_rows": [f"{incident.pk}-figures"]}
+    written(people[0], release, **ticks)
+    assert ["46名" in caution for caution in cautions_of(Statement.objects.get(pk=release.pk))].count(True) == 2
+    assert re.search("44名分.*【事故の概要】.*【これまでの対応】.*委託事業者が", whole(release), re.DOTALL)

@@ -3,7 +3,7 @@
 import re
 from collections.abc import Iterator, Sequence
 
-from incidents.audiences.sequels import has_former_note, has_former_summary
+from incidents.audiences.sequels import change_rows, has_former_note, has_former_summary
 from incidents.models import (
     LEAK_REPORTS,
     Audience,
@@ -46,6 +46,7 @@ def cautions_of(statement: Statement) -> list[str]:
         cautions += _about_public_page(statement)
         cautions += _about_joined_incidents(statement)
         cautions += _about_timeline(statement)
+        cautions += _about_unnamed_changes(statement, sections)
     if statement.law:
         cautions += _about_former_note(statement, sections)
         cautions += _about_harmless_report(statement, sections)
@@ -92,6 +93,18 @@ def _about_timeline(release: Statement) -> Iterator[str]:
     is_asked = release.incident.has_private_note and not facts.has_unworded_lines
     if lines and is_asked and not any(public_lines(lines)):
         yield "経緯を1行も記載していません。記載する場合は、「対外的な件名と概要」で行にチェックを入れてください。"
+
+
+def _about_unnamed_changes(release: Statement, sections: Sequence[StatementSection]) -> Iterator[str]:
+    """Its rows are offered unticked, so a corrected number could replace the announced one without a word."""
+    if any(section.key == "replaces" or (section.key == OWN_WORDS and section.text) for section in sections):
+        return
+    rows = change_rows(release, release.incident)
+    if labels := "、".join(row.change.label for row in rows if row.change.is_owed and not row.is_ticked):
+        yield (
+            f"前回の発表から変わった内容（{labels}）を、変更として記載していません。"
+            "記載する場合は、「前回からの追加・変更として記載する内容」にチェックを入れてください。"
+        )
 
 
 def _about_other_numbers(statement: Statement) -> Iterator[str]:

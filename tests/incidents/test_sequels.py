@@ -4,6 +4,7 @@ import re
 from datetime import timedelta
 
 import pytest
+from django.urls import reverse
 
 from common.wareki import format_date
 from history.writing import SYSTEM
@@ -14,9 +15,9 @@ from incidents.statements.particulars import HARMS
 from incidents.statements.recipients import notice_recipients
 from incidents.statements.telling_lines import offered_line
 from tests.incidents.factories import edited, sent
-from tests.incidents.test_audiences import FACTS
+from tests.incidents.test_audiences import FACTS, owed
 from tests.incidents.test_desk import TODAY, _people, leak
-from tests.incidents.test_entered_statements import FINAL, LETTER, PROMPT, RELEASE, called, draft, whole, written
+from tests.incidents.test_entered_statements import FINAL, LETTER, PROMPT, RELEASE, called, draft, save, whole, written
 from tests.incidents.test_statements import complete, drafted, issued, texts
 from tests.wards import shared
 from tests.writes import rolled_back
@@ -100,7 +101,19 @@ def test_a_release_warns_of_numbers_that_stayed_behind_and_keeps_a_contractor_fr
     change("44名分")
     release = draft(incident, RELEASE)
     assert ["46名" in caution for caution in cautions_of(release)].count(True) == 1
+    assert "変わった内容（件数・人数）を、変更として記載していません" in "".join(cautions_of(release))
     ticks = {f"adopt_telling_{contact.pk}": "on", "change_rows": [f"{incident.pk}-figures"]}
     written(people[0], release, **ticks)
     assert ["46名" in caution for caution in cautions_of(Statement.objects.get(pk=release.pk))].count(True) == 2
+    assert "変わった内容" not in "".join(cautions_of(Statement.objects.get(pk=release.pk)))
     assert re.search("44名分.*【事故の概要】.*【これまでの対応】.*委託事業者が", whole(release), re.DOTALL)
+
+
+def test_the_corrected_number_of_a_letter_is_the_reports_too_and_tells_nobody_of_later_facts(people):
+    incident = leak("84名分", "rule43_1", has_special_care=True, **FACTS)
+    letter(EARLIER, 84)
+    change("83名分", cause="持出しの確認不足")
+    save(people[0], reverse("edit_telling", args=[incident.pk, Telling.objects.get().pk]), persons="83")
+    told = texts(draft(incident, FINAL))["person_response"]
+    assert ("本人（83名）" in told, "通知済み83名" in told, "84" in told) == (True, True, False)
+    assert owed() == ["persons"]

@@ -52,7 +52,7 @@ class EditTellingForm(CaseForm):
     )
     reach = forms.ChoiceField(
         label="本人通知の区分",
-        choices=[*Reach.choices, ("", "数えない（通知文の行は、発出時の人数で数える）")],
+        choices=[*Reach.choices, ("", "数えない（通知文の行は、発出時の区分で数える）")],
         required=False,
         help_text="相手が本人で、概要、項目、原因、二次被害などを伝えた場合に、人数を数えます。謝罪のみの連絡とホームページへの掲載は数えません。"
         "発出した通知文は、改めて登録しません。",

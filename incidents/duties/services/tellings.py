@@ -7,6 +7,7 @@ from typing import Any
 from django.core.exceptions import ValidationError
 from django.db import transaction
 
+from dispatches.models import Dispatch
 from files.forms import Upload
 from files.services import store
 from files.storage import digest_of
@@ -18,7 +19,7 @@ from incidents.cases.services.rows import locked, locked_row
 from incidents.cases.stamps import check_stamp
 from incidents.duties.standing import duties_of
 from incidents.keeping import LETTER
-from incidents.models import ActorKind, Audience, Incident, Means, Reach, Telling
+from incidents.models import ActorKind, Audience, Incident, Means, Reach, Statement, Telling
 from organization import rules
 
 TELLING_FIELDS = ("audience", "name", "told_on", "by_whom", "means", "persons", "asked", "note")
@@ -80,8 +81,12 @@ def edit_telling(row: Telling, *, values: Mapping[str, Any], on: date, lock: int
     if "reach" in values and (row.reach != reach or (row.persons or 0) > persons):
         is_counted = reach in (Reach.OWED, Reach.RETURNED) or reach == Reach.UNDELIVERED == row.reach
         _require_room(row, on, persons if is_counted and row.reach != Reach.TOLD else 0)
+    letter = _letter_of(row)
+    if letter and row.persons and row.persons != persons and not row.reach:  # else only this line would have the number
+        row.reach = (letter.coverage or {}).get("reach") or Reach.OWED
     row.store_as(actor, action="edit_telling")
-    if reached != (row.audience, row.reach, row.persons):  # a reworded note tells nobody of later facts
+    # Neither a reworded note nor a letter's corrected number tells anybody of later facts.
+    if reached != (row.audience, row.reach, row.persons) and letter is None:
         record_telling(row, actor=actor, action="edit_telling")
     return row
 
@@ -94,6 +99,14 @@ def remove_telling(row: Telling, *, reason: str, actor: Actor) -> Telling:
         raise ReasonRequired(rules.RULES["remove_telling"].label)
     row.is_removed = True
     return row.save_as(actor, action="remove_telling", reason=reason)
+
+
+def _letter_of(row: Telling) -> Statement | None:
+    """Return the issued letter whose own line it is."""
+    if row.audience != Audience.PERSONS:
+        return None
+    dispatches = Dispatch.objects.filter(kind=Statement.PAPER_KIND, case=row.incident_id, options__telling=row.pk)
+    return Statement.objects.filter(pk__in=dispatches.values("row")).first()
 
 
 def _said_outside(row: Telling) -> list[object]:

@@ -52,7 +52,7 @@ def test_a_form_that_went_missing_on_an_unknown_day_is_told_as_that(people):
     assert "発生した時期は不明で、" in release
     assert "漏えいしたおそれ" in release
     assert "長女" not in release + printed(office, StatementKind.COUNCIL_REPORT)
-    assert "相手:本人の長女、方法:訪問、人数:1名" in printed(office, FINAL, "act")
+    assert "本人の長女(1名)、訪問" in printed(office, FINAL, "act")
 
 
 def test_each_line_of_the_timeline_is_offered_and_none_is_printed_unconfirmed(people):

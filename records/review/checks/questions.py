@@ -137,7 +137,8 @@ def _sensitive(reading: Reading) -> Finding | None:
     told_of = [reading.facet(Facet.MEASURES), *(folded(one.linkage_form) for one in reading.of_kinds(ONLY_LINKAGE))]
     measures = "\n".join([*told_of, *(one for one in sentences(reading.text) if told(_RESTRICTED, one))])
     named = [item for item in all_items(reading) if _needs_a_word(item, measures)]
-    if all(record.sensitive_data == SensitiveData.NO for record in reading.records):
+    # The council reads a 資料 whatever its sheets answer, so there the items stay a finding.
+    if not reading.papers and all(record.sensitive_data == SensitiveData.NO for record in reading.records):
         named = [item for item in named if item.is_free_text or not SENSITIVE_WORDS.search(item.text)]
     names = "、".join(dict.fromkeys(_shown(item) for item in named))
     atoms = {item.atoms for item in named}

@@ -8,6 +8,7 @@ from common.repeated_reads import read_once
 from common.wareki import format_date
 from incidents.audiences.accounts import Change, compare, was_printed
 from incidents.audiences.messages import AUDIENCE_OF, Log, Message, logs_of
+from incidents.duties.standing import duties_of
 from incidents.models import Audience, Incident, Reach, Statement, StatementKind
 from incidents.models.choices import RECOVERED
 from incidents.models.quantities import PERSONS
@@ -131,7 +132,12 @@ def _heads_change(report: Statement, last: Message) -> Iterator[Change]:
     before = _articles(last.account.coverage.heads, report.law)
     after = _articles([head.code for head in facts_of(report.incident, report.paper_day).heads], report.law)
     if before != after:
-        yield Change("該当する事態", before, after or "該当と判定した号なし", name="heads")
+        yield Change("該当する事態", before, after or ("未判定" if _is_open(report) else "該当なし"), name="heads")
+
+
+def _is_open(report: Statement) -> bool:
+    unsettled = duties_of(report.incident, report.paper_day).unsettled
+    return any(question.head.law == report.law for question in unsettled)
 
 
 def _articles(codes: Collection[str], law: str) -> str:
@@ -150,7 +156,9 @@ def _may_be_quoted(change: Change, last: Message) -> bool:
     """The office may have edited a value out of that paper, and an old text may have named somebody."""
     if change.is_prose or not (change.before and last.paper):
         return False
-    if change.name != "heads" and not was_printed(change.name, last.account, last.audience):
+    if change.name == "heads":  # a report prints each with its words
+        return all(letters(article) in _printed(last.paper) for article in change.before.split("、"))
+    if not was_printed(change.name, last.account, last.audience):
         return False
     return bool(letters(change.before) in _printed(last.paper))
 

@@ -44,8 +44,10 @@ class ReportSteps(StepParts):
         elif begun := self._begun(_REPORT.format(f"続報{law}"), "確報の前に、任意で報告します。", kind, deadline.law):
             yield from (begun, step)
         else:
-            links = self._links("確報の前に続報を出す", "draft_statement", f"?kind={kind}&law={deadline.law}")
-            yield replace(step, links=[*step.links, *links])
+            yield replace(step, links=[*step.links, *self._interim_links(deadline.law)])
+
+    def _interim_links(self, law: Law) -> list[Link]:
+        return [*self._links("確報の前に続報を出す", "draft_statement", f"?kind={StatementKind.PROMPT}&law={law}")]
 
     def _sent_unasked(self, kind: StatementKind) -> Iterator[Step]:
         """Reports that have left under a law that asks for none now."""
@@ -56,7 +58,7 @@ class ReportSteps(StepParts):
             days = [row.sent_on for row in self._papers(StatementStatus.ISSUED, [kind], law) if row.sent_on]
             if days and law not in asking:
                 title = _REPORT.format(PAPERS[kind])
-                yield self._sent(title if law == Law.ACT else f"{title}（{law.label}）", max(days), [kind], law)
+                yield self._sent(title if law == Law.ACT else f"{title}（{law.label}）", min(days), [kind], law)
 
     def _report(self, title: str, deadline: Deadline) -> Step:
         if deadline.met_on:
@@ -71,6 +73,8 @@ class ReportSteps(StepParts):
         for follow_up in self.duties.follow_ups:
             title = _REPORT.format(f"{follow_up.label}（{follow_up.law.label}）")
             step = self._to_send(title, f"{follow_up.words}について、報告していません。", follow_up.kind, follow_up.law)
+            if follow_up.label == PAPERS[StatementKind.FINAL]:
+                step = replace(step, links=[*step.links, *self._interim_links(follow_up.law)])
             yield replace(step, links=[*step.links, *self._waiver_links]) if follow_up.can_be_waived else step
 
     def _guideline_report(self) -> Iterator[Step]:

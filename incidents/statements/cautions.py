@@ -96,7 +96,7 @@ def _about_timeline(release: Statement) -> Iterator[str]:
 
 
 def _about_unnamed_changes(release: Statement, sections: Sequence[StatementSection]) -> Iterator[str]:
-    """Its rows are offered unticked, so a corrected number could replace the announced one without a word."""
+    """The changed values are offered unticked, so a corrected number could replace the announced one without a word."""
     if any(section.key == "replaces" or (section.key == OWN_WORDS and section.text) for section in sections):
         return
     rows = change_rows(release, release.incident)
@@ -132,7 +132,7 @@ def _about_other_numbers(statement: Statement) -> Iterator[str]:
 
 
 def _about_harmless_report(report: Statement, sections: Sequence[StatementSection]) -> Iterator[str]:
-    """Its head and its sentence that nothing leaked contradict each other, unless the office explains them."""
+    """A head and the sentence that nothing leaked contradict each other, unless the office explains them."""
     incident = report.incident
     if not incident.is_harmless or not facts_of(incident, day_at_issue(report.paper_day)).heads:
         return

@@ -112,6 +112,8 @@ def _report(statement: Statement, facts: Facts) -> dict[str, str]:
     }
     if statement.is_voluntary and not heads:
         found |= {LAW: "", "lead": "つぎのとおり、任意の報告をします。"}
+    elif earlier and not by_guideline and _is_ruled_out(incident, statement.law, facts):
+        found |= {LAW: "", "lead": "先に報告した事案について、つぎのとおり報告します。"}
     if incident.status == IncidentStatus.CANCELLED:
         found["report_type"] += f"\nこれまでの報告を取り下げます。理由：{incident.cancel_reason}"
         found["heads"] = WITHDRAWN
@@ -166,10 +168,23 @@ def _report_type(kind: str, earlier: Sequence[Statement]) -> str:
     return first
 
 
+def _is_unsettled(incident: Incident, law: str) -> bool:
+    return any(question.head.law == law for question in duties_of(incident, timezone.localdate()).unsettled)
+
+
+def _is_ruled_out(incident: Incident, law: str, facts: Facts) -> bool:
+    """Return whether the office has found that no head of this law applies, so that it asks for no report."""
+    if incident.status == IncidentStatus.CANCELLED or any(head.law == law for head in facts.heads):
+        return False
+    return not _is_unsettled(incident, law)
+
+
 def _no_head(incident: Incident, law: str) -> str:
     rule = citing.in_full(next(head.article for head in HEADS if head.law == law)).rpartition("第")[0]
-    if any(question.head.law == law for question in duties_of(incident, timezone.localdate()).unsettled):
+    if _is_unsettled(incident, law):
         return f"報告対象事態（{rule}各号）への該当：未判定"
+    if incident.is_harmless:
+        return f"報告対象事態（{rule}各号）への該当：なし"
     return f"報告対象事態（{rule}各号）に該当しない漏えい等事案"
 
 

@@ -6,7 +6,7 @@ from datetime import timedelta
 import pytest
 from django.urls import reverse
 
-from common.wareki import format_date
+from common.wareki import format_date, month_day
 from history.writing import SYSTEM
 from incidents.models import Incident, Statement, StatementKind, Telling
 from incidents.publication.wording import OPEN_ADDRESSES
@@ -14,11 +14,12 @@ from incidents.statements.cautions import cautions_of
 from incidents.statements.particulars import HARMS
 from incidents.statements.recipients import notice_recipients
 from incidents.statements.telling_lines import offered_line
-from tests.incidents.factories import edited, sent
+from tests.incidents.factories import answered, edited, sent
 from tests.incidents.test_audiences import FACTS, owed
 from tests.incidents.test_desk import TODAY, _people, leak
 from tests.incidents.test_entered_statements import FINAL, LETTER, PROMPT, RELEASE, called, draft, save, whole, written
 from tests.incidents.test_statements import complete, drafted, issued, texts
+from tests.incidents.test_steps import listed
 from tests.wards import shared
 from tests.writes import rolled_back
 
@@ -117,3 +118,20 @@ def test_the_corrected_number_of_a_letter_is_the_reports_too_and_tells_nobody_of
     told = texts(draft(incident, FINAL))["person_response"]
     assert ("本人（83名）" in told, "通知済み83名" in told, "84" in told) == (True, True, False)
     assert owed() == ["persons"]
+
+
+def test_a_reported_loss_that_proves_to_be_none_is_called_no_leak_and_names_its_former_heads(people):
+    incident = answered(leak("143名分", has_special_care=True, **FACTS), TODAY, rule43_1="yes", rule43_4="yes")
+    issued(complete(drafted(incident, PROMPT, "act", day=EARLIER)), EARLIER, facts_checked=True, means="form")
+    answered(change("143名分", **dict.fromkeys(HARMS, "no")), TODAY, rule43_1="no", rule43_4="no")
+    said = texts(draft(incident, PROMPT))
+    assert (said["heads"][-7:], said["lead"]) == (
+        "への該当：なし",
+        "先に報告した事案について、つぎのとおり報告します。",
+    )
+    assert "・該当する事態：該当なし（前回：規則第43条第1号、規則第43条第4号）" in said["changes"]
+    issued(complete(draft(incident, PROMPT)), TODAY, facts_checked=True, means="form")
+    steps = listed(people[0], incident)
+    assert steps["個人情報保護委員会への速報"].note.startswith(month_day(EARLIER))
+    (final,) = [step for title, step in steps.items() if "確報" in title]
+    assert "確報の前に続報を出す" in [link.label for link in final.links]

@@ -138,7 +138,11 @@ IN_RELEASE = IN_LIST.but(
     left_out={"the office's summary and contact say it": "kind actor actor_note department"},
     values={"warns_of_fraud": [False], "payment_means": ["account", "card", "both"]},
 )
-FOR_COUNCIL = IN_RELEASE.but(shown="department", left_out={"the council asks at its meeting": f"contact {ADVICE}"})
+FOR_COUNCIL = IN_RELEASE.but(
+    shown="department",
+    says={"actor": "これまでの対応"},
+    left_out={"the council asks at its meeting": f"contact {ADVICE}"},
+)
 IN_LETTER = IN_RELEASE.but(
     shown="risks_property receipt_serial",
     says={"receipt_year": "年度第"},

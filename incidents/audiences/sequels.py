@@ -10,7 +10,6 @@ from incidents.audiences.accounts import Change, compare, was_printed
 from incidents.audiences.messages import AUDIENCE_OF, Log, Message, logs_of
 from incidents.duties.standing import duties_of
 from incidents.models import Audience, Incident, Reach, Statement, StatementKind
-from incidents.models.choices import RECOVERED
 from incidents.models.quantities import PERSONS
 from incidents.models.statements import CHANGES, NOT_STATED
 from incidents.publication.polite_style import polite
@@ -96,27 +95,6 @@ def change_rows(statement: Statement, incident: Incident, *, is_correction: bool
     return rows
 
 
-def has_former_summary(statement: Statement) -> bool:
-    """Return whether what happened has changed since the last paper, while the public summary has not."""
-    incident = statement.incident
-    last = last_paper(statement, incident)
-    if last is None:
-        return False
-    then = last.account.facts
-    now = logs_of((incident.pk,))[incident.pk].present_account(incident).facts
-    is_other = any(then[name] != now[name] for name in ("summary", "kind", "is_wrongful"))
-    return is_other and then["content"] == now["content"]
-
-
-def has_former_note(report: Statement) -> bool:
-    """Return whether the data were recovered since the last report, while the 内容 that it printed is as it was."""
-    last = last_paper(report, report.incident)
-    if last is None or report.incident.recovery not in RECOVERED:
-        return False
-    then = last.account.facts
-    return bool(then["recovery"] != report.incident.recovery and then["summary"] == report.incident.summary)
-
-
 def _reference(last: Message, incident: Incident) -> str:
     if last.audience != Audience.PERSONS:
         return f"この発表は、{format_date(last.day)}の発表の続報です。"
@@ -132,12 +110,8 @@ def _heads_change(report: Statement, last: Message) -> Iterator[Change]:
     before = _articles(last.account.coverage.heads, report.law)
     after = _articles([head.code for head in facts_of(report.incident, report.paper_day).heads], report.law)
     if before != after:
-        yield Change("該当する事態", before, after or ("未判定" if _is_open(report) else "該当なし"), name="heads")
-
-
-def _is_open(report: Statement) -> bool:
-    unsettled = duties_of(report.incident, report.paper_day).unsettled
-    return any(question.head.law == report.law for question in unsettled)
+        is_open = duties_of(report.incident, report.paper_day).is_unsettled_under(report.law)
+        yield Change("該当する事態", before, after or ("未判定" if is_open else "該当なし"), name="heads")
 
 
 def _articles(codes: Collection[str], law: str) -> str:

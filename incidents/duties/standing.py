@@ -179,6 +179,9 @@ class Duties:
         """What is not answered, or still being looked into."""
         return [question for question in self.questions if not question.is_settled]
 
+    def is_unsettled_under(self, law: str) -> bool:
+        return any(question.head.law == law for question in self.unsettled)
+
     @property
     def undecided(self) -> list[Head]:
         """The heads that keep a 確報 from going out: unsettled, or answered for other facts."""

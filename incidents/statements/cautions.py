@@ -3,7 +3,8 @@
 import re
 from collections.abc import Iterator, Sequence
 
-from incidents.audiences.sequels import change_rows, has_former_note, has_former_summary
+from incidents.audiences.messages import logs_of
+from incidents.audiences.sequels import change_rows, last_paper
 from incidents.models import (
     LEAK_REPORTS,
     Audience,
@@ -14,6 +15,7 @@ from incidents.models import (
     Strand,
     Style,
 )
+from incidents.models.choices import RECOVERED
 from incidents.models.quantities import total_persons
 from incidents.models.statements import OWN_WORDS, UNKNOWN_YET
 from incidents.publication import postings
@@ -53,7 +55,7 @@ def cautions_of(statement: Statement) -> list[str]:
     cautions += _about_other_numbers(statement)
     if any(section.key == "replaces" for section in sections) and (note := postings.replacement_note(statement)):
         cautions.append(note)
-    if not statement.law and has_former_summary(statement):
+    if not statement.law and _has_former_summary(statement):
         cautions.append("事故の内容は変わりましたが、対外的な概要は前回のままです。現在も正しいか、確認してください。")
     return cautions
 
@@ -148,8 +150,29 @@ def _about_former_note(report: Statement, sections: Sequence[StatementSection]) 
     """It may still say 「見つかっていない」, right above the sentence about the recovery."""
     note = report.incident.summary
     is_printed = not sections or any(note in section.text for section in sections)
-    if is_printed and has_former_note(report):
+    if is_printed and _has_former_note(report):
         yield f"回収の状況が変わりましたが、概要の「{note}」は前回の報告のままです。現在も正しいか、確認してください。"
+
+
+def _has_former_summary(statement: Statement) -> bool:
+    """Return whether what happened has changed since the last paper, while the public summary has not."""
+    incident = statement.incident
+    last = last_paper(statement, incident)
+    if last is None:
+        return False
+    then = last.account.facts
+    now = logs_of((incident.pk,))[incident.pk].present_account(incident).facts
+    is_other = any(then[name] != now[name] for name in ("summary", "kind", "is_wrongful"))
+    return is_other and then["content"] == now["content"]
+
+
+def _has_former_note(report: Statement) -> bool:
+    """Return whether the data were recovered since the last report, while the 内容 that it printed is as it was."""
+    last = last_paper(report, report.incident)
+    if last is None or report.incident.recovery not in RECOVERED:
+        return False
+    then = last.account.facts
+    return bool(then["recovery"] != report.incident.recovery and then["summary"] == report.incident.summary)
 
 
 def _out_of_style(section: StatementSection) -> list[str]:

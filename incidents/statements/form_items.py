@@ -97,11 +97,12 @@ def _report(statement: Statement, facts: Facts) -> dict[str, str]:
     earlier = [row for row in before if row.law == statement.law]
     heads = [head for head in facts.heads if head.law == statement.law]
     by_guideline = statement.law == Law.MY_NUMBER and not heads
+    is_open = not heads and duties_of(incident, timezone.localdate()).is_unsettled_under(statement.law)
     found = {
         LAW: GUIDELINE if by_guideline else citing.in_full(str(Law(statement.law).label)),
         "report_type": _report_type(statement.kind, earlier),
         "reporter": f"{organ_name(sender(statement))}\n所在地　{ours.address or TO_FILL}{_facilities(statement)}",
-        "heads": citing.heads_in_full(heads) or _no_head(incident, statement.law),
+        "heads": citing.heads_in_full(heads) or _no_head(incident, statement.law, is_open=is_open),
         "occurred": occurred_words(incident),
         "discovered": _discovered(incident),
         "finder": incident.finder,
@@ -112,8 +113,8 @@ def _report(statement: Statement, facts: Facts) -> dict[str, str]:
     }
     if statement.is_voluntary and not heads:
         found |= {LAW: "", "lead": "つぎのとおり、任意の報告をします。"}
-    elif earlier and not by_guideline and _is_ruled_out(incident, statement.law, facts):
-        found |= {LAW: "", "lead": "先に報告した事案について、つぎのとおり報告します。"}
+    elif earlier and not (heads or by_guideline or is_open or incident.status == IncidentStatus.CANCELLED):
+        found |= {LAW: "", "lead": "先に報告した事故について、つぎのとおり報告します。"}
     if incident.status == IncidentStatus.CANCELLED:
         found["report_type"] += f"\nこれまでの報告を取り下げます。理由：{incident.cancel_reason}"
         found["heads"] = WITHDRAWN
@@ -168,20 +169,9 @@ def _report_type(kind: str, earlier: Sequence[Statement]) -> str:
     return first
 
 
-def _is_unsettled(incident: Incident, law: str) -> bool:
-    return any(question.head.law == law for question in duties_of(incident, timezone.localdate()).unsettled)
-
-
-def _is_ruled_out(incident: Incident, law: str, facts: Facts) -> bool:
-    """Return whether the office has found that no head of this law applies, so that it asks for no report."""
-    if incident.status == IncidentStatus.CANCELLED or any(head.law == law for head in facts.heads):
-        return False
-    return not _is_unsettled(incident, law)
-
-
-def _no_head(incident: Incident, law: str) -> str:
+def _no_head(incident: Incident, law: str, *, is_open: bool) -> str:
     rule = citing.in_full(next(head.article for head in HEADS if head.law == law)).rpartition("第")[0]
-    if _is_unsettled(incident, law):
+    if is_open:
         return f"報告対象事態（{rule}各号）への該当：未判定"
     if incident.is_harmless:
         return f"報告対象事態（{rule}各号）への該当：なし"

@@ -127,7 +127,7 @@ def test_a_reported_loss_that_proves_to_be_none_is_called_no_leak_and_names_its_
     said = texts(draft(incident, PROMPT))
     assert (said["heads"][-7:], said["lead"]) == (
         "への該当：なし",
-        "先に報告した事案について、つぎのとおり報告します。",
+        "先に報告した事故について、つぎのとおり報告します。",
     )
     assert "・該当する事態：該当なし（前回：規則第43条第1号、規則第43条第4号）" in said["changes"]
     issued(complete(draft(incident, PROMPT)), TODAY, facts_checked=True, means="form")

@@ -41,7 +41,7 @@ def test_shows_an_administrator_no_draft_of_a_department_and_the_office_every_on
 
 def test_shows_the_trail_of_a_row(department, sign_in):
     version = registered_activity(department)
-    page = sign_in(person(Role.ADMIN)).get(reverse("admin:registry_activityversion_history", args=[version.pk]))
+    page = sign_in(person(Role.OFFICE)).get(reverse("admin:registry_activityversion_history", args=[version.pk]))
     shown = page.content.decode()
     for text in ("業務登録の提出", "業務の登録", "システム", "状態"):
         assert text in shown

@@ -2,6 +2,7 @@
 
 from copy import copy
 from dataclasses import replace
+from functools import cached_property
 from typing import Any
 
 from django.forms import BaseForm, HiddenInput
@@ -17,12 +18,13 @@ from file_register import duties
 from file_register.forms import CreatePersonalFileForm
 from file_register.interview import cells, forms, services
 from file_register.interview.facts import Version
-from file_register.interview.shared_answers import followers_of, shared_fact, sharing_note
+from file_register.interview.shared_answers import Follower, followers_of, shared_fact, sharing_note
 from file_register.interview.steps import (
     ACTIVITY,
     FILE,
     Step,
     check_url,
+    label_of,
     pages_of,
     resume_url,
     steps_of,
@@ -178,19 +180,36 @@ class AnswerView(VersionView):
         # The name is known from the first page on.
         return context | {"duplicates": near_duplicates([self.object]) if self.step.page == self.kind.pages[1] else []}
 
+    @cached_property
+    def followers(self) -> dict[str, list[Follower]]:
+        """By the key of each question, the files that say the same. Nothing follows a file's own pages."""
+        blocks = [] if self.kind is FILE else self.blocks
+        return {block.question.key: followers_of(self.object, block.question, self.user) for block in blocks}
+
+    def _filled_by(self, block: Block) -> list[Follower]:
+        return [follower for follower in self.followers.get(block.question.key, []) if follower.is_open]
+
     def noted_blocks(self) -> list[tuple[Block, str]]:
-        """A line whose answer can be kept to this sheet is drawn by its block, beside that choice."""
+        """The files that an answer fills are named once, by `shared_sheets`."""
         if self.kind is FILE:
             return super().noted_blocks()
         noted = []
         for block in self.blocks:
-            followers = followers_of(self.object, block.question, self.user)
-            note = sharing_note(self.object, block.question, followers)
-            if any(follower.is_open for follower in followers):
-                noted.append((replace(block, shared=note, is_alone=block.question in self.answered_alone()), ""))
-            else:
-                noted.append((block, note))
+            closed = [follower for follower in self.followers[block.question.key] if not follower.is_open]
+            noted.append((block, sharing_note(self.object, block.question, closed)))
         return noted
+
+    def shared_sheets(self) -> list[str]:
+        names = [label_of(follower.version) for block in self.blocks for follower in self._filled_by(block)]
+        return list(dict.fromkeys(names))
+
+    def shared_blocks(self) -> list[Block]:
+        alone = self.answered_alone()
+        return [
+            replace(block, shared="、".join(cells), is_alone=block.question in alone)
+            for block in self.blocks
+            if (cells := [follower.label for follower in self._filled_by(block)])
+        ]
 
     def answered_alone(self) -> list[Question]:
         return [question for question in self.step.page.questions if question.key in self.request.POST.getlist("alone")]

@@ -98,7 +98,9 @@ def test_an_answer_that_is_changed_reaches_the_drafted_file_unless_that_says_oth
     send(clerk, answer(clerk, PURPOSE, ITEMS, KEEPING), **ENTRY, items="氏名")
     activity = ActivityVersion.objects.get()
     page = open_page(clerk, "answer_activity", activity, "items")
-    assert ("「記録範囲」にも反映します" in page.text, "「記録項目」にも反映します" in page.text) == (True, False)
+    (shared,) = [line.text_content() for line in html.fromstring(page.text).find_class("shared-answers")]
+    assert ("「記録範囲」" in shared, "「記録項目」" in shared, page.text.count("反映します")) == (True, False, 1)
+    assert "subjects" in html.fromstring(page.text).xpath("//input[@name='alone']/@value")
     assert "保存に伴い" not in send(clerk, page, subjects="受給者", items="氏名、住所").text
     send(clerk, open_page(clerk, "answer_activity", activity, "items"), subjects="世帯員", alone="subjects")
     page = send(clerk, open_page(clerk, "answer_activity", activity, "keeping"), persons="900人", keeping="manual")

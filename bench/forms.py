@@ -10,7 +10,7 @@ from records.sheets.kinds import kind_of
 
 
 def form_data(record: RecordVersion) -> dict[str, Any]:
-    """The fields of the application's edit page."""
+    """All the fields of a record's form."""
     return _sent(FORMS[kind_of(record).code](instance=record))
 
 

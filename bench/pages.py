@@ -11,12 +11,12 @@ from django.db.models import Model
 from django.urls import reverse
 from django.utils import timezone
 
-from bench.forms import form_data
 from bench.rows import FILLER, BenchWard
 from bench.timing import AT_ONCE, Line, counted, line, statements, timed
 from bench.visitors import Visitor, of_django
 from common.paging import PER_PAGE, page_of
 from printing.models import SheetLayout
+from records.filings.links import question_url
 from records.models import LinkageVersion, OutOfPurposeUseVersion, OutsourcingVersion, Paper, Proposal
 from records.papers.services import papers
 from records.sheets.kinds import LINKAGE
@@ -94,18 +94,6 @@ def _full_pages(model: type[Model]) -> int:
     return max(1, model._default_manager.count() // PER_PAGE)
 
 
-def preview_line(ward: BenchWard) -> Line:
-    """The sheet while somebody types (the draft is buffered too) against the same record's page."""
-    clerk = Visitor(ward.clerk)
-    url = reverse("autosave_record", args=[LINKAGE, ward.draft.pk])
-    data = form_data(ward.draft)
-    page = clerk.getter(ward.draft.get_absolute_url())
-    rounds = min(ROUNDS, ward.most_rounds)
-    return timed(
-        "入力中の下見／記録票のページ", lambda: clerk.post(url, data), page, target=TO_RECORD_PAGE, rounds=rounds
-    )
-
-
 def paper_preview_lines(ward: BenchWard) -> Iterator[Line]:
     """A paper of three pages while somebody types in it: against a record's page, and the slow end against what a
     person still takes for at once.
@@ -161,7 +149,7 @@ def page_statements(ward: BenchWard) -> dict[str, int]:
         "案件": (clerk, reverse("view_proposal", args=[draft.proposal_id])),
         "案件（情報公開課）": (office, reverse("view_proposal", args=[linkage.proposal_id])),
         "記録票": (clerk, linkage.get_absolute_url()),
-        "記録票の編集": (clerk, reverse("edit_record", args=[LINKAGE, draft.pk])),
+        "記録票の欄の変更": (clerk, question_url(draft, cell="purpose")),
         "様式の印刷": (office, reverse("print_record", args=[LINKAGE, linkage.pk])),
         "業務登録": (office, reverse("view_activity", args=[linkage.activity_id])),
     }

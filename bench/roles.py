@@ -14,9 +14,9 @@ from disclosures.models import DisclosureRequest
 from history.writing import SYSTEM
 from incidents.models import Incident
 from organization.models import Role, User
+from records.filings.links import question_url
 from records.models import OutsourcingVersion, Proposal
 from records.proposals.services import steps
-from records.sheets.kinds import LINKAGE
 from records.states import Status
 from registry.models import Activity
 
@@ -74,7 +74,7 @@ def _pages(ward: BenchWard) -> dict[str, tuple[User, str]]:
         "はじめの画面（情報公開課）": (office, home),
         "はじめの画面（審議会事務局）": (secretariat, home),
         "はじめの画面（監査）": (auditor, home),
-        "記録票の編集": (clerk, reverse("edit_record", args=[LINKAGE, ward.draft.pk])),
+        "記録票の欄の変更": (clerk, question_url(ward.draft, cell="purpose")),
         "記録票の画面": (office, OutsourcingVersion.objects.filter(valid_to=None).earliest("pk").get_absolute_url()),
         "案件の審査": (office, reverse("view_proposal", args=[accepted.pk])),
         "期限の暦": (office, reverse("due_calendar")),

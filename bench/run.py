@@ -55,7 +55,6 @@ def lines(row_count: int, most_rounds: int) -> Iterator[Line]:
         yield from pages.filtered_lines(ward)
         yield from roles.role_lines(ward)
         yield from searches.search_lines(ward)
-        yield pages.preview_line(ward)
         yield from pages.paper_preview_lines(ward)
         yield saves.save_line(ward)
         yield saves.save_page_line(ward)

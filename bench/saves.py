@@ -1,4 +1,4 @@
-"""保存の速さ: with history against without, and the edit page against the plain admin's."""
+"""保存の速さ: with history against without, and a cell against the plain admin's."""
 
 from collections.abc import Callable
 from itertools import count
@@ -7,13 +7,13 @@ from typing import Any
 from django.db import connection, models
 from django.urls import reverse
 
-from bench.forms import admin_form_data, form_data
+from bench.forms import admin_form_data
 from bench.rows import ACTION, BenchWard
 from bench.timing import Line, counted, statements, timed
 from bench.visitors import Visitor, of_django
 from history.writing import SYSTEM
+from records.filings.links import question_url
 from records.models import LinkageVersion
-from records.sheets.kinds import LINKAGE
 
 ROUNDS = 50
 PAGE_ROUNDS = 20
@@ -52,7 +52,7 @@ def _save_without_history(row: Any) -> None:
 
 
 def save_page_line(ward: BenchWard) -> Line:
-    """保存 on the edit page (checks, lock, permission, history) against the plain admin's save with a history row."""
+    """保存 of a cell (checks, lock, permission, history) against the plain admin's save with a history row."""
     draft = LinkageVersion.objects.get(pk=ward.draft.pk)
     saved_in_admin = _poster(
         of_django(ward.office),
@@ -61,8 +61,8 @@ def save_page_line(ward: BenchWard) -> Line:
         status=302,
     )
     return timed(
-        "編集画面の保存／素の管理画面の保存",
-        edit_page(Visitor(ward.clerk), draft),
+        "欄の保存／素の管理画面の保存",
+        save_cell(Visitor(ward.clerk), draft),
         saved_in_admin,
         target=TO_ADMIN[connection.vendor],
         rounds=min(PAGE_ROUNDS, ward.most_rounds),
@@ -70,18 +70,18 @@ def save_page_line(ward: BenchWard) -> Line:
 
 
 def save_statements(ward: BenchWard) -> int:
-    """Statements of 保存 on the edit page."""
-    return statements(edit_page(Visitor(ward.clerk), LinkageVersion.objects.get(pk=ward.draft.pk)))
+    """Statements of 保存 of a cell."""
+    return statements(save_cell(Visitor(ward.clerk), LinkageVersion.objects.get(pk=ward.draft.pk)))
 
 
 def save_statement_line(few: int, many: int) -> Line:
     """With many rows in the tables (value) and with few (floor)."""
-    return counted("編集画面の保存", many, few, most=MOST_IN_A_SAVE)
+    return counted("欄の保存", many, few, most=MOST_IN_A_SAVE)
 
 
-def edit_page(visitor: Visitor, draft: LinkageVersion) -> Callable[[], object]:
+def save_cell(visitor: Visitor, draft: LinkageVersion) -> Callable[[], object]:
     locks = count(draft.lock)
-    send = _poster(visitor, reverse("edit_record", args=[LINKAGE, draft.pk]), form_data(draft), status=303)
+    send = _poster(visitor, question_url(draft, cell="purpose"), {"purpose": draft.purpose}, status=303)
     return lambda: send(lock=next(locks))
 
 

@@ -56,7 +56,7 @@ def lines(row_count: int, most_rounds: int) -> Iterator[Line]:
     _add_expired_requests(min(row_count, REQUESTS_A_YEAR))
     _add_outdated_files(2 * row_count)
     with _worker():
-        save = saves.edit_page(Visitor(ward.clerk), ward.draft)
+        save = saves.save_cell(Visitor(ward.clerk), ward.draft)
         save()
         yield _save_line("文書の廃棄", _start_disposal(ward), save)
         yield _save_line("変更の一括反映", _start_update(ward), save)

@@ -14,6 +14,8 @@ from registry.procedure.forms import correction_reason
 class CorrectPersonalFileForm(EditPersonalFileForm):
     reason = correction_reason()
 
+    field_order = ["reason", "name", "activities"]
+
 
 class CorrectPersonalFileView(views.CorrectView, EditPersonalFileView):
     form_class = CorrectPersonalFileForm

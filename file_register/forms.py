@@ -3,7 +3,6 @@
 from typing import Any
 
 from django import forms
-from django.forms.boundfield import BoundField
 from django.utils import timezone
 
 from common.forms import WardModelForm
@@ -22,8 +21,7 @@ from web.forms import ECHO, area, token_field
 
 _YES_NO = [("True", "含む"), ("False", "含まない")]
 _HAS = [("True", "有"), ("False", "無")]
-# The boxes of the sheet that bear another name than their field (paper.js).
-BOXES = {"has_sensitive": "sensitive", "has_ordinance_sensitive": "ordinance_sensitive", "has_manual_twin": "twin"}
+
 SECTIONS: list[tuple[str, list[str]]] = [
     (
         "ファイルの内容",
@@ -118,8 +116,6 @@ class PersonalFileForm(WardModelForm):
         super().__init__(*args, **kwargs)
         self.needed = frozenset(required_on(timezone.localdate()))
         add_custom_fields(self)
-        for name, box in BOXES.items():
-            self.fields[name].widget.attrs["data-box"] = box
         if self.instance.pk and self.instance.valid_from is None:
             self.fields["activities"].unregistered = self.instance.department.activity_versions.all()
         if self.instance.pk:
@@ -144,14 +140,6 @@ class PersonalFileForm(WardModelForm):
     def chosen_activities(self) -> list[Activity]:
         """The services' `activities`."""
         return self.cleaned_data["activities"]
-
-    def sections(self) -> list[tuple[str, list[BoundField]]]:
-        """The fields under their headings, in the order of the 単票."""
-        shown = {field.name for field in self.visible_fields()}
-        sections = list(SECTIONS)
-        if custom := custom_names(self):
-            sections.append(("独自項目", custom))
-        return [(title, [self[name] for name in names if name in shown]) for title, names in sections]
 
 
 class EditPersonalFileForm(PersonalFileForm):

@@ -5,6 +5,7 @@ from dataclasses import dataclass
 from datetime import date
 
 from django.db.models import Exists, F, OuterRef, Q, QuerySet, Subquery
+from django.http import QueryDict
 
 from common import regime
 from file_register import duties, sheets
@@ -16,10 +17,11 @@ from file_register.services.corrections import FILES
 from history.stories import Story
 from organization import modules, rules
 from organization.models import User
+from registry.cells.lines import SheetLine
+from registry.custom_fields.values import INTERNAL_MARK
 from registry.models import ActivityStatus, ActivityVersion
 from registry.plans.menu import Option, actions_of, change_menu
 from registry.procedure.pages import Button, EntryPage, buttons_to, in_sight
-from web.sheets import sheet_html
 
 _RENAME = {"rename_file_section": Button("名称を変更")}
 _PUBLIC_BUTTONS = {
@@ -78,12 +80,17 @@ class FilePage(EntryPage):
     compare = differences
     editors = {"edit_personal_file": Button("編集", route="resume_personal_file")}
 
-    def __init__(self, user: User, file: PersonalFile, day: date, today: date) -> None:
+    def __init__(self, user: User, file: PersonalFile, day: date, today: date, query: QueryDict) -> None:
         versions = list(SCANS.asked(duties.with_facts(visible_versions(user, file), day), user))
-        super().__init__(user, versions, day, today)
+        super().__init__(user, versions, day, today, query)
         self.file, shown = file, self.shown
-        self.fragment = sheet_html(sheets.CODE, shown) if _prints(shown, day) else None
-        self.withheld, self.old_lines, self.beside = withheld_lines(shown), old_lines(shown), lines_beside(shown)
+        self.withheld = withheld_lines(shown)
+        self.old_lines = old_lines(shown)
+        if _prints(shown, day):
+            self.entry.read(sheets.CODE, self.baseline)
+        printed = {line.label.removesuffix(INTERNAL_MARK) for line in self.entry.lines}
+        beside = [line for line in lines_beside(shown) if line.label.removesuffix(INTERNAL_MARK) not in printed]
+        self.entry.answers = [SheetLine("", line.label, line.text) for line in beside]
         self.businesses, self.takes_businesses = _business_links(shown), modules.is_on("activities")
         self.decision, self.duty = duties.judged(shown, day=day)
         self.counts, self.scans = _counts(file, day, today), SCANS.panel(versions)

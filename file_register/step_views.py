@@ -69,10 +69,6 @@ class WithdrawPersonalFileView(steps.WithdrawView, VersionStepView):
     pass
 
 
-class RegisterPersonalFileView(steps.RegisterView, VersionStepView):
-    pass
-
-
 class LinkFileActivityView(VersionStepView):
     form_class = LinkActivityForm
     form_takes = {"version": "object", "today": "today"}

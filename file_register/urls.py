@@ -33,7 +33,6 @@ urlpatterns = in_menu(
         name="request_file_abolition",
     ),
     path("versions/<int:pk>/withdraw/", step_views.WithdrawPersonalFileView.as_view(), name="withdraw_personal_file"),
-    path("versions/<int:pk>/register/", step_views.RegisterPersonalFileView.as_view(), name="register_personal_file"),
     path("versions/<int:pk>/rename/", step_views.RenameFileSectionView.as_view(), name="rename_file_section"),
     path("versions/<int:pk>/abolish/", step_views.AbolishPersonalFileView.as_view(), name="abolish_personal_file"),
     path(

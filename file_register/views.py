@@ -36,12 +36,11 @@ from registry.custom_fields.lists import with_custom_columns
 from registry.misfits.queries import marks
 from registry.models import Activity
 from registry.procedure.lists import STATES, USUAL_STATE, state_conditions
+from registry.procedure.views import WholeEntryView
 from web.batches import print_as_job
 from web.columns import ASCENDING, NUMBER, Column, Kind, field_columns
-from web.editing import ServiceFormView
 from web.filters import OWN, ChipFilter, LinkFilter, SearchFilter, count_each
 from web.routes import link_to
-from web.sheets import sheet_html
 from web.versions import found_by_old, state_chips, state_text
 from web.word import sheet_word
 
@@ -171,15 +170,14 @@ def view_personalfile(request: HttpRequest, pk: int) -> HttpResponse:
     """個人情報ファイル: the version in force on a day, its sheet, the rule's answer, what may be done."""
     asked, today = as_of(request), timezone.localdate()
     file = rules.find(PersonalFile.objects.all(), request.user, "view_personalfile", pk=pk)
-    page = presenting.FilePage(request.user, file, asked.day, today)
-    context = {"page": page, "as_of": asked, "misfits": marks(request.user, file, today)}
+    page = presenting.FilePage(request.user, file, asked.day, today, request.GET)
+    context = page.context(request, asked) | {"misfits": marks(request.user, file, today)}
     return render(request, "file_register/personal_file.html", context)
 
 
-class EditPersonalFileView(ServiceFormView):
+class EditPersonalFileView(WholeEntryView):
     form_class = EditPersonalFileForm
     service = partial(services.edit_personal_file, together=True)
-    template_name = "file_register/edit_personal_file.html"
     context_object_name = "version"
     success_message = "個人情報ファイルを保存しました。"
     queryset = VERSION_ROWS
@@ -197,9 +195,6 @@ class EditPersonalFileView(ServiceFormView):
     def compare(self, form: Any, conflict: StaleEdit) -> list[Difference]:
         conflicts.refuse(form, conflict)
         return reading.conflicts(form, conflict.current)
-
-    def page_context(self, form: Any) -> dict[str, Any]:
-        return {"fragment": sheet_html(sheets.CODE, self.object)}
 
 
 def print_file_entry(request: HttpRequest, pk: int) -> HttpResponse:

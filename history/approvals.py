@@ -1,12 +1,15 @@
 """What the trail says of a row under review: why it was filed, who handed it on, and who approved it."""
 
 from collections.abc import Collection, Sequence
+from typing import TypeVar
 
 from common.templatetags.ui import moment_text
 from history import actions
 from history.models import TrackedModel
 
 Line = tuple[str, str]
+Row = TypeVar("Row", bound=TrackedModel)
+SIGNATURES = ("提出者", "課長の承認")
 _TOLD = ("action", "actor_name", "history_date", "history_change_reason")
 
 
@@ -22,6 +25,17 @@ def change_reasons(versions: Sequence[TrackedModel]) -> list[Line]:
         changes = begun.filter(replaces__isnull=False, ends_on=None).order_by("history_id")
         reasons += (_typed(*one) for one in changes.values_list("action", "history_change_reason"))
     return [("変更の理由", one) for one in dict.fromkeys(reasons) if one]
+
+
+def as_returned(rows: Sequence[Row], returns: Collection[str]) -> dict[Row, Row]:
+    """Return each row as it stood at the last of the actions `returns`; a query for each table."""
+    found: dict[Row, Row] = {}
+    for model in dict.fromkeys(type(row) for row in rows):
+        by_key = {row.pk: row for row in rows if type(row) is model}
+        trail = model.history.filter(id__in=by_key, action__in=returns).order_by("history_id")
+        last = {write.id: write for write in trail}
+        found |= {by_key[pk]: write.instance for pk, write in last.items()}
+    return found
 
 
 def approval_lines(
@@ -43,5 +57,5 @@ def approval_lines(
         if action == approves:
             approval = text
         elif not lines:
-            lines = [("提出者", text), ("課長の承認", approval)]
+            lines = list(zip(SIGNATURES, (text, approval), strict=True))
     return lines

@@ -18,13 +18,14 @@ from records.models import (
 )
 from records.proposals.views.lists import ProposalListView
 from records.register.views.record_columns import COLUMNS
-from records.sheets.forms.folding import BUSINESS
 from records.sheets.kinds import LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, PROVISION, RecordKind
 from records.sheets.registration import BATCHES
 from records.surveys import sheets as survey_sheets
 from records.surveys.views.surveys import SurveyListView
 from web.list_admin import ListAdmin
 from web.register_admin import RegisterAdminMixin
+
+_BUSINESS = ("業務・所管課・責任者", ["activity", "activity_number", "department_name", "activity_name", "responsible"])
 
 
 class RecordAdmin(RegisterAdminMixin, ListAdmin):
@@ -52,7 +53,7 @@ for code, resource in RECORD_RESOURCES.items():
         exclude=[kind.identity],
         columns=COLUMNS[kind.code],
         search_fields=[name for name in ("activity_number", "subject", "work") if name in kind.editable],
-        sections=[(BUSINESS.heading, ["activity", *BUSINESS.names]), (kind.label, kind.editable)],
+        sections=[_BUSINESS, (kind.label, kind.editable)],
     )
 
 

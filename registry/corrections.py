@@ -12,7 +12,7 @@ from django.utils import timezone
 from common.business_number import validate_business_number
 from history.writing import Actor, Write
 from organization.models import Department
-from registry import collecting, departments, reading, services
+from registry import collecting, departments, services
 from registry.collecting import FormEntry
 from registry.coming import CARRY, Content, Plan, version_on
 from registry.misfits import leftovers
@@ -42,10 +42,6 @@ class Activities(Register):
 
     def enact(self, version: Any, **arguments: Any) -> Any:
         return services.register_activity(version, **arguments)
-
-    def summary(self, version: Any) -> dict[str, Any]:
-        changed = reading.differences(version.replaces, version) if version.replaces else []
-        return {"lines": reading.contents(version), "differences": changed}
 
     def fill(self, version: Any, values: Mapping[str, Any], write: Write) -> None:
         if str(values.get("number_as_printed", "")).strip():

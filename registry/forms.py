@@ -164,6 +164,7 @@ class FilingRegistrationForm(RegistrationForm):
     )
     reason = forms.CharField(label="登録の理由", required=False, widget=area(2))
 
+    RARE = ("registered_on", "reason")  # which the page folds away
     field_order = ["number"]
     optional_notes = {"number": "未定の場合は空欄"}
 

@@ -42,6 +42,7 @@ class Subject:
     departments: Any = ()
     files: Any = ()
     partners: Sequence[str] = ()
+    partner_url: str = ""  # its row in 相手方の台帳
     url_kind: str = ""  # where several kinds of rows lead to a subject of this kind
 
     @property

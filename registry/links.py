@@ -42,6 +42,7 @@ class LinkCount:
     label: str
     number: int
     url: str
+    code: str = ""
 
 
 # The boxes 有／無 of the 業務登録票, each with the kinds that answer it; 外部委託 and 外部提供 come with their records.
@@ -76,7 +77,7 @@ def counts(activities: Iterable[int], day: date) -> dict[int, list[LinkCount]]:
     wanted = list(activities)
     found, shown = _numbers(wanted, day), kinds_in_use(day)
     return {
-        pk: [LinkCount(kind.label, found.get((kind.code, pk), 0), _address(kind, pk, day)) for kind in shown]
+        pk: [LinkCount(kind.label, found.get((kind.code, pk), 0), _address(kind, pk, day), kind.code) for kind in shown]
         for pk in wanted
     }
 
@@ -92,6 +93,12 @@ def boxes(activities: Iterable[int], day: date) -> dict[int, dict[str, bool | No
         }
         for pk in wanted
     }
+
+
+def boxes_of(counted: Iterable[LinkCount]) -> dict[str, bool]:
+    """Return the same from the `counts` of one activity, without another query."""
+    linked = {count.code for count in counted if count.number}
+    return {box: not linked.isdisjoint(codes) for box, codes in BOXES.items()}
 
 
 def is_switched_off(key: str) -> bool:

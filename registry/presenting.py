@@ -3,13 +3,16 @@
 from datetime import date
 
 from django.db.models import Exists, QuerySet
+from django.http import QueryDict
 from django.urls import reverse
 
 from common import regime
 from history.stories import Story
 from organization import modules, rules
 from organization.models import User
-from registry import links
+from printing.errors import NoLayout
+from registry import links, sheets
+from registry.cells.lines import SheetLine
 from registry.corrections import ACTIVITIES
 from registry.models import Activity, ActivityTransfer, ActivityVersion
 from registry.plans.menu import change_menu
@@ -29,17 +32,17 @@ class ActivityPage(EntryPage):
         "edit_collecting_forms": Button("帳票を編集", icon="docs"),
     }
 
-    def __init__(self, user: User, activity: Activity, day: date, today: date) -> None:
+    def __init__(self, user: User, activity: Activity, day: date, today: date, query: QueryDict) -> None:
         versions = list(SCANS.asked(visible_versions(user, activity), user))
-        super().__init__(user, versions, day, today)
+        super().__init__(user, versions, day, today, query)
         shown, registered = self.shown, self.registered
         self.activity = activity
-        self.lines = lines(shown)
         files = filings.parts_of(self.pending)[1:] if self.pending else []
         self.companions = [one for one in files if rules.may_on(user, f"view_{one._meta.model_name}", one)]
         self.deceased_article = regime.on(day).living_only if shown.has_deceased else ""
         is_coming = shown.valid_from is not None and today <= day < shown.valid_from
         self.links = links.counts([activity.pk], shown.valid_from if is_coming else day)[activity.pk]
+        self._read_sheet(day)
         self.takes_records = modules.is_on("proposal_list")
         self.scans = SCANS.panel(versions)
         self.buttons = self._buttons(user)
@@ -52,6 +55,22 @@ class ActivityPage(EntryPage):
         undoable = (one for one in self.transfers if not one.is_undone and rules.may(user, "undo_activity_transfer"))
         self.last_transfer = last = next(undoable, None)
         self.is_transfer_due = last is not None and ActivityTransfer.objects.due(today).filter(pk=last.pk).exists()
+
+    def _read_sheet(self, day: date) -> None:
+        """Fill the boxes 有／無 as of the day, or of its last day once it has ended."""
+        shown = self.shown
+        boxes = links.boxes_of(self.links) if shown.valid_from or shown.replaces_id else {}
+        if shown.last_day and shown.last_day < day:
+            boxes = links.boxes([shown.activity_id], shown.last_day)[shown.activity_id]
+        for version in filter(None, (shown, self.baseline)):
+            version.link_boxes = boxes
+        try:
+            self.entry.read(sheets.CODE, self.baseline)
+        except NoLayout:
+            self.lines = lines(shown)
+        else:
+            notices = "\n".join(form.notice_line for form in shown.forms_in_use)
+            self.entry.answers = [SheetLine("notices", "利用目的の明示", notices)] if notices else []
 
     def _buttons(self, user: User) -> list[Button]:
         if self.pending:

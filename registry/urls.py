@@ -23,7 +23,6 @@ urlpatterns = in_menu(
         name="request_activity_abolition",
     ),
     path("versions/<int:pk>/withdraw/", views.WithdrawActivityView.as_view(), name="withdraw_activity"),
-    path("versions/<int:pk>/register/", views.RegisterActivityView.as_view(), name="register_activity"),
     path("versions/<int:pk>/abolish/", views.AbolishActivityView.as_view(), name="abolish_activity"),
     path("versions/<int:pk>/forms/", paper_views.EditCollectingFormsView.as_view(), name="edit_collecting_forms"),
     path("versions/<int:pk>/scans/new/", scan_views.AttachActivityScanView.as_view(), name="attach_activity_scan"),

@@ -15,6 +15,7 @@ from history import conflicts
 from history.conflicts import Difference
 from history.errors import StaleEdit
 from organization import rules
+from organization.models import User
 from registry import impact_paper, offers, presenting, reading, services
 from registry.coming import timeline_of
 from registry.custom_fields.forms import custom_conflicts
@@ -34,8 +35,8 @@ def view_activity(request: HttpRequest, pk: int) -> HttpResponse:
     today = timezone.localdate()
     activity = rules.find(Activity.objects.all(), request.user, "view_activity", pk=pk)
     asked = as_of(request)
-    page = presenting.ActivityPage(request.user, activity, asked.day, today)
-    context = {"page": page, "as_of": asked, "misfits": marks(request.user, activity, today)}
+    page = presenting.ActivityPage(request.user, activity, asked.day, today, request.GET)
+    context = page.context(request, asked) | {"misfits": marks(request.user, activity, today)}
     if page.registered and (last := page.registered[0]).abolished_on:  # the notice of the abolition leads here
         context["leftovers"] = leftovers.hanging_on(request.user, activity.pk, max(today, last.abolished_on))
         context["offers"] = offers.shown(request.user, last) if context["leftovers"] else []
@@ -59,10 +60,9 @@ class VersionFormView(ServiceFormView):
         return reverse("view_activity", args=[self.object.activity_id])
 
 
-class EditActivityView(VersionFormView):
+class EditActivityView(steps.WholeEntryView, VersionFormView):
     form_class = EditActivityForm
     service = services.edit_activity
-    template_name = "registry/edit_activity.html"
     success_message = "業務登録を保存しました。"
 
     def form_options(self) -> dict[str, Any]:
@@ -96,16 +96,11 @@ class WithdrawActivityView(steps.WithdrawView, ActivityStepView):
     pass
 
 
-class RegisterActivityView(steps.RegisterView, ActivityStepView):
-    def page_context(self, form: Any) -> dict[str, Any]:
-        return super().page_context(form) | (_ending(self, self.object.ends_on) if self.object.ends_on else {})
-
-
-def _ending(view: ActivityStepView, on: date) -> dict[str, Any]:
+def ending_context(user: User, version: ActivityVersion, on: date, today: date) -> dict[str, Any]:
     """For a request for 廃止: what ends with the activity, and what else hangs on it. Each is listed once."""
-    rows = filings.ending_with(view.object, on)
+    rows = filings.ending_with(version, on)
     ended = {timeline_of(row).url(one) for row in rows for one in timeline_of(row).line(row)}
-    hanging = leftovers.hanging_on(view.user, view.object.activity_id, view.today)
+    hanging = leftovers.hanging_on(user, version.activity_id, today)
     left = [one for one in hanging if one.url not in ended]
     return {"ending": steps.links_to(rows), "leftovers": left, "is_request": True, "offers": []}
 
@@ -142,4 +137,5 @@ class RequestActivityAbolitionView(steps.RequestAbolitionView, AbolishActivityVi
     def page_context(self, form: Any) -> dict[str, Any]:
         first = max(self.today, self.object.valid_from) + timedelta(days=1)
         found = (one.abolition_obstacle(self.object.activity_id, self.user) for one in filings.REGISTERS.values())
-        return {"lines": reading.lines(self.object), "obstacle": "".join(found)} | _ending(self, first)
+        ending = ending_context(self.user, self.object, first, self.today)
+        return {"lines": reading.lines(self.object), "obstacle": "".join(found)} | ending

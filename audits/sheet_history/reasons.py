@@ -50,7 +50,7 @@ class Reasons:
 
     def _return_of(self, comment: Comment) -> Write | None:
         returns = [step.returned for step in self._replay.steps if step.returned and step.version == comment.version]
-        if comment.written.action.startswith("return_"):  # an activity's or a file's is stored just after its return
+        if comment.written.action.startswith("return_"):  # 0.8.0 stored an activity's just after its return
             return next((write for write in reversed(returns) if write.when <= comment.written.when), None)
         return next((write for write in returns if write.when >= comment.written.when), None)
 

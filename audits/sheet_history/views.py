@@ -67,7 +67,7 @@ def _render(request: SignedInRequest, entry: Entry[Version], default: Version) -
         "history": history,
         "title": entry.title(shown),
         "proposal": entry.proposal(shown),
-        "content_url": entry.content_url(shown),
+        "content_url": _on_day(entry.content_url(shown), asked.day) if has_day else entry.content_url(shown),
         "chapter": history.chapters.get(shown.pk),
         "model": shown._meta.label_lower,
         "as_of": asked,
@@ -79,6 +79,10 @@ def _render(request: SignedInRequest, entry: Entry[Version], default: Version) -
     if request.GET.get("print"):
         return render(request, "audits/sheet_history/print.html", context | {"is_print": True, "opens_unprinted": True})
     return render(request, "audits/sheet_history/page.html", context | _selection(request, history))
+
+
+def _on_day(url: str, day: date) -> str:
+    return f"{url.partition('?')[0]}?as_of={day}"
 
 
 def _selection(request: SignedInRequest, history: SheetHistory[Version]) -> dict[str, object]:

@@ -30,6 +30,7 @@ from records.models import RecordVersion, ReviewComment
 from records.register import stories
 from records.sheets.kinds import KINDS
 from registry import presenting as activities
+from registry.cells.states import CommentState
 from registry.models import Activity, ActivityVersion, CollectingForm
 
 # The official sheets that print nothing but the columns of their own row, so that an old row prints as it was.
@@ -48,17 +49,18 @@ class State:
 
 def _whole(user: User, row: Any) -> tuple[Story, list[Any]]:
     """The story that `row` belongs to, and the rows that its evidence holds besides."""
+    told = CellComment.objects.exclude(state=CommentState.UNDER_REVIEW)
     if isinstance(row, CollectingForm | FileActivity) and not getattr(row.version, "is_published_copy", False):
         row = row.version
     if isinstance(row, Activity | ActivityVersion):
         story = activities.story(user, getattr(row, "activity", row))
         forms = [form for version in story.versions for form in version.collecting_forms.all()]
         of_filings = Q(activity_version__in=story.versions) | Q(file_version__filed_with__in=story.versions)
-        return story, [*forms, *CellComment.objects.filter(of_filings)]
+        return story, [*forms, *told.filter(of_filings)]
     if isinstance(row, PersonalFile | PersonalFileVersion) and not getattr(row, "is_published_copy", False):
         story = files.story(user, getattr(row, "file", row))
         of_filings = Q(file_version__in=story.versions) | Q(activity_version__companions__in=story.versions)
-        return story, list(CellComment.objects.filter(of_filings).distinct())
+        return story, list(told.filter(of_filings).distinct())
     if isinstance(record := row.versions.first() if isinstance(row, _RECORDS) else row, RecordVersion):
         story = stories.story(user, record)
         proposals = dict.fromkeys(one.proposal for one in story.versions)

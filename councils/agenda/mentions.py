@@ -76,7 +76,7 @@ def on_proposal(user: User, proposal: Proposal) -> SafeString:
     """Show its points and the council's opinions where they cannot be missed."""
     if proposal.status in _BEFORE or not rules.may(user, "view_agenda"):
         return mark_safe("")
-    return _notes(Q(proposal=proposal), proposal.pk)
+    return _notes("councils/_record_mentions.html", Q(proposal=proposal), proposal.pk)
 
 
 def on_record(user: User, record: RecordVersion) -> SafeString:
@@ -87,17 +87,17 @@ def on_record(user: User, record: RecordVersion) -> SafeString:
     if record.is_change:
         earlier = timeline_of(record).versions(record).filter(pk__lt=record.pk)
         of_record |= Q(proposal__in=earlier.values("proposal"))
-    return _notes(of_record, record.proposal_id)
+    return _notes("councils/_record_panel.html", of_record, record.proposal_id)
 
 
-def _notes(condition: Q, proposal_key: int) -> SafeString:
+def _notes(template: str, condition: Q, proposal_key: int) -> SafeString:
     has_opinion = Q(outcome__is_undone=False, outcome__opinion__gt="")
     items = AgendaItem.objects.filter(condition, ~Q(point="") | has_opinion)
     # Most proposals have none, and the query for their rows is long.
     found = _mentions(items) if items.exists() else []
     if not found:
         return mark_safe("")
-    return render_to_string("councils/_record_mentions.html", {"mentions": found, "proposal_key": proposal_key})
+    return render_to_string(template, {"mentions": found, "proposal_key": proposal_key})
 
 
 def _mentions(rows: QuerySet[AgendaItem]) -> list[ItemMention]:

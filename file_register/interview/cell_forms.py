@@ -1,13 +1,13 @@
 """The form of one cell, and those of a return's comments."""
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from typing import Any
 
 from django import forms
 
 from common.forms import WardModelForm
-from file_register.interview.cells import AnswerLine
+from file_register.interview.comment_services import CommentedCell
 from file_register.interview.facts import Version, answers_of, is_same
 from file_register.interview.forms import ask, inclusion_field, narrow
 from file_register.interview.shared_answers import followers_of, sharing_note
@@ -85,18 +85,17 @@ class CellEditor:
 
 
 class ReturnForm(StepForm):
-    """Gives each of `lines` the field of its comment."""
+    """The released 差戻し: its reason, and a comment for each of `lines`, which go by their fields' names."""
 
     reason = text_box("理由", 4, required=False)
 
     optional_notes = {"reason": "欄にコメントしない場合は必須"}
 
-    def __init__(self, *args: Any, lines: Sequence[AnswerLine], **kwargs: Any) -> None:
+    def __init__(self, *args: Any, lines: Mapping[str, CommentedCell], **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
-        self.lines = {f"comment-{line.tab}-{line.key}": line for line in lines}
-        for name, line in self.lines.items():
+        self.lines = lines
+        for name, line in lines.items():
             self.fields[name] = text_box(f"{line.label}へのコメント", 2, required=False)
-            line.editor = self[name]
 
     def clean(self) -> None:
         if not (self.errors or any(self.cleaned_data.values())):

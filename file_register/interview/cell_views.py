@@ -5,21 +5,24 @@ from typing import Any, cast
 
 from django.contrib import messages
 from django.forms import BaseForm, HiddenInput, IntegerField
-from django.shortcuts import get_object_or_404
+from django.http import Http404
 
 from common.forms import WardModelForm
+from common.text import row_number
 from file_register.forms import PersonalFileForm
 from file_register.impact import of_file
 from file_register.interview import cell_forms, cells, forms, services
-from file_register.interview.comment_services import reply_to_comment
+from file_register.interview.comment_services import find_comment, reply_to_comment
 from file_register.interview.facts import Version
 from file_register.interview.shared_answers import visible_relatives
 from file_register.interview.steps import ACTIVITY, FILE, REPEATED, check_url, label_of, pages_of, steps_of, url_for
 from file_register.interview.views import VersionView
+from file_register.models import CellComment
 from history import conflicts
 from history.errors import DomainError
 from registry import impact_paper
-from registry.cells.forms import ReplyForm, take_lock_of
+from registry.cells import views
+from registry.cells.forms import take_lock_of
 from registry.cells.guards import OtherVersion
 from registry.forms import ActivityForm
 from registry.impact_subjects import of_activity
@@ -27,7 +30,6 @@ from registry.models import UNDECIDED, ActivityStatus, ActivityVersion
 from registry.plans.menu import change_menu
 from registry.procedure import filings
 from registry.procedure.forms import add_start
-from web.editing import ServiceFormView
 from web.forms import text_box
 from web.interview import resume_at
 
@@ -68,29 +70,28 @@ class EditCellView(VersionView):
         return resume_at([step for step in steps_of(self.object) if step.kind is FILE], self.get_back_url)
 
     def page_context(self, form: BaseForm) -> dict[str, Any]:
-        comment = self.object.comments.filter(cell=self.key).first()
-        line = cells.AnswerLine(self.object, self.key, self.question.label, self.question, comment)
-        return _page_context(self, line.label) | {"editor": self.editor, "line": line}
+        comments = [placed for placed in cells.placed_comments(self.object) if placed.field == self.key]
+        context = {"editor": self.editor, "comments": [placed for placed in comments if placed.is_open]}
+        return _page_context(self, self.question.label) | context
 
 
-class ReplyView(ServiceFormView):
-    """The sheet posts here. The page itself is seen when a reply is refused."""
+class ReplyView(views.ReplyView):
+    """To the comment `?comment=` on the URL's cell, else to its last."""
 
     object: Version
     kind = ACTIVITY
-    form_class = ReplyForm
     service = reply_to_comment
-    heading = "修正せずに回答"
-    submit_label = "回答を保存"
-    success_message = ""
 
     def get_object(self) -> Version:
         version: Version = self.find(self.kind.model.objects.all())
-        self.comment = get_object_or_404(version.comments.all(), cell=self.kwargs["cell"])
+        comment = find_comment(version, self.kwargs["cell"], row_number(self.request.GET.get("comment", "")))
+        if comment is None:
+            raise Http404
+        self.comment = comment
         return version
 
-    def get_explanation(self) -> str:
-        return f"{self.comment.label}へのコメント：{self.comment.text}"
+    def get_comment(self) -> CellComment:
+        return self.comment
 
     def get_breadcrumbs(self) -> list[str]:
         return [self.object.name, self.get_back_url()]
@@ -99,7 +100,7 @@ class ReplyView(ServiceFormView):
         return cells.cell_url(self.object, self.comment.cell)
 
     def perform(self, form: BaseForm) -> None:
-        self.call_service(cell=self.comment.cell, reply=form.cleaned_data["reply"])
+        self.call_service(cell=self.comment.cell, comment=self.comment.pk, reply=form.cleaned_data["reply"])
 
 
 class ChangeView(VersionView):
@@ -212,8 +213,7 @@ class ChangeView(VersionView):
         is_busy = register.versions(version).filter(status__in=UNDECIDED).exists()
         menu = change_menu(self.user, register.line(version), self.today, is_busy=is_busy)
         return {
-            "shown": cells.AnswerSheet(version),
-            "may_edit": not is_busy,
+            "shown": cells.AnswerSheet(version, editor=None if is_busy else self.user),
             "impact": impact_paper.notice_for(self.user, touched, self.today),
             "others": [option for option in menu.options if option.url != self.request.path],
         }

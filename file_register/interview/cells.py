@@ -1,25 +1,35 @@
-"""The sheet of an activity or a file as a list of answers: each cell with its question and its comment."""
+"""The sheet of an activity or a file as a list of answers: each cell with its question and its comments."""
 
+from copy import copy
 from dataclasses import dataclass, replace
 from functools import cached_property
 from typing import cast
 
 from django.http import Http404
+from django.urls import reverse
 from django.utils import timezone
 
 from file_register import sheets as file_sheets
 from file_register.interview import forms
+from file_register.interview.cell_forms import CellEditor
 from file_register.interview.facts import Version
-from file_register.interview.steps import QUESTIONS, check_url, custom_questions, kind_of, url_for
-from file_register.models import CellComment, PersonalFileVersion
+from file_register.interview.steps import ACTIVITY, QUESTIONS, check_url, custom_questions, kind_of, url_for
+from file_register.models import PersonalFileVersion
+from file_register.reading import shown
+from organization.models import User
 from printing.errors import NoLayout
 from registry import sheets as activity_sheets
+from registry.cells.lines import InlineField, PlacedComment, SheetLine
+from registry.cells.sheets import FilingSheet
+from registry.cells.states import CommentState
 from registry.custom_fields.values import required_fields
 from registry.kind_proposals import kinds_in
 from registry.models import ActivityStatus, ActivityVersion
 from registry.procedure import filings
 from web.interview import Question
 from web.sheet_margins import Cell, SheetCells, read_sheet
+
+_BEFORE = "変更前"
 
 
 def questions_of(version: Version) -> dict[str, Question]:
@@ -53,72 +63,18 @@ def cell_url(version: Version, key: str) -> str:
     return f"{check_url(version)}?sheet={tab_of(version)}#cell-{key}"
 
 
-@dataclass
-class AnswerLine:
-    """A cell that the procedure fills has no `question`, and an answer that is not printed has no `cell`."""
+@dataclass(eq=False, kw_only=True)
+class AnswerLine(SheetLine):
+    """`text` is the answer to its `question`. A cell that the procedure fills has none."""
 
     version: Version
-    key: str
-    label: str
     question: Question | None
-    comment: CellComment | None
-    cell: Cell | None = None
-    editor: object = None  # what the page draws inside the cell
 
-    @cached_property
-    def text(self) -> str:
-        return forms.text_of(self.version, self.question) if self.question else ""
 
-    @cached_property
-    def before(self) -> str | None:
-        """Return the registered answer, if this change alters it."""
-        registered = _baseline(self.version)
-        if not (registered and self.question) or self.key in ("change_day", "my_number"):
-            return None
-        text = forms.text_of(registered, self.question)
-        return None if text == self.text else text
-
-    @property
-    def is_open(self) -> bool:
-        """Return whether its comment still waits for another answer or a reply."""
-        if not (self.comment and self.question) or self.comment.reply:
-            return False
-        return self.text == self.comment.wording
-
-    @cached_property
-    def is_missing(self) -> bool:
-        """Return whether the filing cannot be handed on without it."""
-        if not self.question or self.text:
-            return False
-        declared = [field.name for field in kind_of(self.version).fields if field.cell == self.key]
-        custom = [field.name for field in required_fields(self.version)]
-        return self.key in custom or not {*declared}.isdisjoint(filings.register_of(self.version).required())
-
-    @property
-    def note(self) -> str:
-        version = self.version
-        if isinstance(version, PersonalFileVersion):
-            return f"単票に記載しない部分を含む内容：{self.text}" if self.key in version.withheld_parts else ""
-        is_proposed = self.key == "item_kinds" and not version.valid_from
-        if is_proposed and version.item_kinds and {*version.item_kinds} == {*kinds_in(version.items)}:
-            return "記録項目からの候補のとおりです。"
-        return ""
-
-    @property
-    def tab(self) -> str:
-        return tab_of(self.version)
-
-    @property
-    def question_url(self) -> str:
-        if self.version.status == ActivityStatus.REGISTERED:
-            return f"{url_for('revise', self.version)}?cell={self.key}"
-        if self.key == "forms":
-            return forms_url(self.version)
-        return url_for("edit_cell_of", self.version, self.key)
-
-    @property
-    def reply_url(self) -> str:
-        return url_for("reply_on", self.version, self.key)
+def question_url(version: Version, key: str) -> str:
+    if version.status == ActivityStatus.REGISTERED:
+        return f"{url_for('revise', version)}?cell={key}"
+    return forms_url(version) if key == "forms" else url_for("edit_cell_of", version, key)
 
 
 def forms_url(version: Version) -> str:
@@ -126,65 +82,163 @@ def forms_url(version: Version) -> str:
     return filings.register_of(version).url(version, "edit_collecting_forms") + "?checking=forms"
 
 
-class AnswerSheet:
-    """A missing layout holds no filing back: `sheet` is then None, and every answer is among the `unprinted`."""
-
-    def __init__(self, version: Version, *, has_files: bool = False) -> None:
-        self.version = version
-        self.kind = kind_of(version)
-        self.tab = tab_of(version)
-        self.sheet: SheetCells | None = None
-        self.refusal = ""
-        try:
-            self.sheet = _read(version, has_files)
-        except NoLayout as refusal:
-            self.refusal = str(refusal)
-        questions = {} if version.ends_on else questions_of(version)
-        comments = {}
-        if version.status != ActivityStatus.REGISTERED:
-            comments = {comment.cell: comment for comment in version.comments.select_related("written_by")}
-        self.lines = [
-            AnswerLine(version, cell.key, cell.label, questions.pop(cell.key, None), comments.get(cell.key), cell)
-            for cell in (self.sheet.cells if self.sheet else [])
-        ]
-        self.unprinted = [
-            AnswerLine(version, key, question.label, question, comments.get(key)) for key, question in questions.items()
-        ]
-
-    @property
-    def open_lines(self) -> list[AnswerLine]:
-        return [line for line in self.lines if line.is_open]
-
-    @property
-    def changed_lines(self) -> list[AnswerLine]:
-        return [line for line in [*self.lines, *self.unprinted] if line.before is not None]
-
-
-def sheets_of(parts: list[Version]) -> list[AnswerSheet]:
-    return [AnswerSheet(part, has_files=len(parts) > 1) for part in parts]
+def placed_comments(version: Version, *, with_fresh: bool = False) -> list[PlacedComment]:
+    """Only a reviewer reads those of the review that is under way."""
+    comments = version.comments.exclude(text="").select_related("written_by")
+    if not with_fresh:
+        comments = comments.exclude(state=CommentState.UNDER_REVIEW)
+    placed = []
+    for comment in comments:
+        question = questions_of(version).get(comment.cell)
+        placed.append(
+            PlacedComment(
+                comment,
+                tab_of(version),
+                comment.cell,
+                where=version.name,
+                edit_url=question_url(version, comment.cell),
+                reply_url=f"{url_for('reply_on', version, comment.cell)}?comment={comment.pk}",
+                is_mended=question is None or forms.text_of(version, question) != comment.wording,
+            )
+        )
+    return placed
 
 
 def first_comment_url(version: Version) -> str:
     """Return the URL of the first open comment of a returned filing, or nothing."""
-    if version.return_reason:
-        for sheet in sheets_of(filings.parts_of(version)):
-            if sheet.open_lines:
-                return cell_url(sheet.version, sheet.open_lines[0].key)
+    if not version.return_reason:
+        return ""
+    for part in filings.parts_of(version):
+        for placed in placed_comments(part):
+            if placed.is_open:
+                return cell_url(part, placed.field)
     return ""
 
 
-def _baseline(version: Version) -> Version | None:
-    return None if version.status == ActivityStatus.REGISTERED else cast(Version | None, version.replaces)
+class AnswerSheet(FilingSheet):
+    """A missing layout holds no filing back: `sheet` is then None, and every answer is among the `unprinted`.
+
+    `returned` is the version as it was last given back, and `editor` the user who may change it.
+    """
+
+    def __init__(
+        self, version: Version, *, has_files: bool = False, returned: Version | None = None, editor: User | None = None
+    ) -> None:
+        self.version = version
+        self.has_files = has_files
+        self.returned = returned
+        self.editor = editor
+        self.may_edit = editor is not None
+        self.kind = kind_of(version)
+        self.tab = tab_of(version)
+        self.label = "業務登録票" if self.kind is ACTIVITY else f"単票：{version.name}"
+        self.pdf_url = reverse(self.kind.print_route, args=[version.pk])
+        self.replaced = None if version.status == ActivityStatus.REGISTERED else cast(Version | None, version.replaces)
+
+    @cached_property
+    def questions(self) -> dict[str, Question]:
+        return {} if self.version.ends_on else questions_of(self.version)
+
+    @cached_property
+    def sheet(self) -> SheetCells | None:
+        try:
+            return self._read_sheet()
+        except NoLayout as refusal:
+            self.refusal = str(refusal)
+            return None
+
+    @cached_property
+    def missing(self) -> list[str]:
+        """Return the keys of the lines without which the filing cannot be handed on."""
+        version = self.version
+        required = filings.register_of(version).required()
+        keys = [field.cell for field in self.kind.fields if field.name in required]
+        keys += [field.name for field in required_fields(version)]
+        asked = [key for key in dict.fromkeys(keys) if key in self.questions]
+        return [key for key in asked if not forms.text_of(version, self.questions[key])]
+
+    @cached_property
+    def is_incomplete(self) -> bool:
+        return self.may_edit and bool(self.missing)
+
+    @cached_property
+    def is_mended(self) -> bool:
+        return self.returned is not None and _columns(self.returned) != _columns(self.version)
+
+    @property
+    def changed_lines(self) -> list[SheetLine]:
+        return [line for line in self.all_lines if _BEFORE in dict(line.earlier)]
+
+    def read(self) -> list[SheetLine]:
+        cells = self.sheet.cells if self.sheet else []
+        printed = [self._line(cell.key, cell.label, cell) for cell in cells]
+        keys = {cell.key for cell in cells}
+        return printed + [self._line(key, asked.label) for key, asked in self.questions.items() if key not in keys]
+
+    def _line(self, key: str, label: str, cell: Cell | None = None) -> SheetLine:
+        version = self.version
+        question = self.questions.get(key)
+        line = AnswerLine(key, label, "", cell, version=version, question=question)
+        if question is None:
+            return line
+        line.text = forms.text_of(version, question)
+        line.url = question_url(version, key)
+        line.note = _note(line)
+        line.missing = [label] if key in self.missing else []
+        replaced = None if key in ("change_day", "my_number") else self.replaced  # which are of this filing alone
+        for name, state in {_BEFORE: replaced, "差戻し時": self.returned}.items():
+            if state and (former := _wording(state, key, question)) != _wording(version, key, question):
+                line.earlier.append((name, former))
+        return line
+
+    def inline_field(self, line: SheetLine, placed: PlacedComment) -> InlineField | None:
+        question = self.questions.get(line.key)
+        if question is None or self.editor is None or "items" in question.fields:  # which bring their categories
+            return None
+        asked = CellEditor(self.kind.form(instance=copy(self.version)), self.version, question, self.editor)
+        fields = [field for block in asked.blocks for field in block.all_fields]
+        if len(fields) != 1 or fields[0].widget_type not in ("text", "textarea"):
+            return None
+        return InlineField(fields[0], "file_register/_followers.html", asked)
+
+    def _read_sheet(self) -> SheetCells:
+        """Return the sheet as it will print once it is registered with its files."""
+        version = self.version
+        baseline = self.replaced
+        code = file_sheets.CODE
+        if isinstance(version, ActivityVersion):
+            code = activity_sheets.CODE
+            rows = activity_sheets.printable().in_bulk([row.pk for row in (version, baseline) if row])
+            activity_sheets.complete(list(rows.values()), timezone.localdate())
+            version = rows[version.pk]
+            baseline = rows[baseline.pk] if baseline else None
+            if self.has_files and not version.ends_on:
+                version.link_boxes = getattr(version, "link_boxes", {}) | {"files": True}
+        if baseline is None and self.returned:
+            baseline = copy(version)
+            vars(baseline).update(_columns(self.returned))
+        return read_sheet(code, version, baseline)
 
 
-def _read(version: Version, has_files: bool) -> SheetCells:
-    """Return the sheet as it will print once it is registered with its files."""
-    baseline = _baseline(version)
-    if not isinstance(version, ActivityVersion):
-        return read_sheet(file_sheets.CODE, version, baseline)
-    rows = activity_sheets.printable().in_bulk([row.pk for row in (version, baseline) if row])
-    activity_sheets.complete(list(rows.values()), timezone.localdate())
-    row = rows[version.pk]
-    if has_files and not row.ends_on:
-        row.link_boxes = getattr(row, "link_boxes", {}) | {"files": True}
-    return read_sheet(activity_sheets.CODE, row, rows[baseline.pk] if baseline else None)
+def _wording(version: Version, key: str, question: Question) -> str:
+    """One answer fills both cells of a file's 種別, and each has changed only if it reads otherwise."""
+    if isinstance(version, PersonalFileVersion) and question.key == "keeping":
+        for field in kind_of(version).fields:
+            if field.cell == key:
+                return shown(field.name, getattr(version, field.name))
+    return forms.text_of(version, question)
+
+
+def _columns(version: Version) -> dict[str, object]:
+    names = [*filings.register_of(version).editable, "custom_values"]
+    return {name: getattr(version, name) for name in names}
+
+
+def _note(line: AnswerLine) -> str:
+    version = line.version
+    if isinstance(version, PersonalFileVersion):
+        return f"単票に記載しない部分を含む内容：{line.text}" if line.key in version.withheld_parts else ""
+    is_proposed = line.key == "item_kinds" and not version.valid_from
+    if is_proposed and version.item_kinds and {*version.item_kinds} == {*kinds_in(version.items)}:
+        return "記録項目からの候補のとおりです。"
+    return ""

@@ -1,56 +1,67 @@
-"""Returns a filing with comments on its cells, and stores the department's replies."""
+"""Comments on the cells of an activity or a file, the 差戻し that tells them, and the department's replies."""
 
 from collections.abc import Sequence
+from typing import Protocol, cast
 
 from django.db import transaction
-from django.utils import timezone
 
-from file_register.interview.cells import AnswerLine
 from file_register.interview.facts import Version
 from file_register.interview.steps import kind_of
 from file_register.models import CellComment
 from organization.locks import locked
 from organization.models import User
-from registry.cells.guards import require_no_other_reply
+from registry.cells.services import store_reply, write_comment
+from registry.cells.states import SEE_COMMENTS, CommentState
 from registry.models import ActivityVersion
 from registry.procedure import filings
 
-SEE_COMMENTS = "様式の欄へのコメントのとおりです。"
+
+class CommentedCell(Protocol):
+    @property
+    def version(self) -> Version: ...
+
+    key: str
+    label: str
+    text: str
 
 
 @transaction.atomic
-def return_filing(version: Version, *, reason: str, comments: Sequence[tuple[AnswerLine, str]], actor: User) -> Version:
+def comment_on_cell(cell: CommentedCell, *, text: str, actor: User) -> None:
+    """Replace what the reviewer has said of the cell in this review. Raises NotPermitted."""
+    action = f"review_{kind_of(cell.version).code}"
+    _write(locked(cell.version, actor, action), cell, text, actor)
+
+
+def _write(version: Version, cell: CommentedCell, text: str, actor: User) -> None:
+    own = {"cell": cell.key, "written_by": actor, "state": CommentState.UNDER_REVIEW}
+    column = "activity_version" if isinstance(version, ActivityVersion) else "file_version"
+    comment = version.comments.filter(**own).first() or CellComment(**own, **{column: version})
+    action = f"review_{kind_of(version).code}"
+    write_comment(comment, text=text, actor=actor, action=action, label=cell.label, wording=cell.text)
+
+
+@transaction.atomic
+def return_filing(
+    version: Version, *, reason: str, comments: Sequence[tuple[CommentedCell, str]], actor: User
+) -> Version:
     """差戻し. With comments it needs no reason of its own. Raises as `filings.send_back`."""
-    if comments and not reason:
-        reason = SEE_COMMENTS
-    returned = filings.send_back(version, reason=reason, actor=actor)
-    for line, text in comments:
-        _comment_on(line.version, line.key).store_as(
-            actor,
-            action=filings.action(line.version, "send_back"),
-            reason=reason,
-            label=line.label,
-            text=text,
-            wording=line.text,
-            reply="",
-            written_by=actor,
-            written_on=timezone.localdate(),
-        )
-    return returned
+    locked(version, actor, filings.action(version, "send_back"))
+    for cell, text in comments:
+        _write(cell.version, cell, text, actor)
+    return filings.send_back(version, reason=reason or (SEE_COMMENTS if comments else ""), actor=actor)
 
 
 @transaction.atomic
-def reply_to_comment(version: Version, *, cell: str, reply: str, actor: User) -> CellComment:
-    """修正せずに回答. Raises NotPermitted, and DomainError for a comment that has another reply."""
+def reply_to_comment(
+    version: Version, *, cell: str, reply: str, actor: User, comment: int | None = None
+) -> CellComment:
+    """修正せずに回答, to `comment` or else the cell's last. Raises NotPermitted, and DomainError as `store_reply`."""
     action = f"reply_on_{kind_of(version).code}"
-    comment = locked(version, actor, action).comments.get(cell=cell)
-    require_no_other_reply(comment.reply, reply)
-    return comment.store_as(actor, action=action, reply=reply)
+    told = find_comment(locked(version, actor, action), cell, comment)
+    store_reply(told, reply=reply, actor=actor, action=action)
+    return cast(CellComment, told)
 
 
-def _comment_on(version: Version, cell: str) -> CellComment:
-    if earlier := version.comments.filter(cell=cell).first():
-        return earlier
-    if isinstance(version, ActivityVersion):
-        return CellComment(activity_version=version, cell=cell)
-    return CellComment(file_version=version, cell=cell)
+def find_comment(version: Version, cell: str, pk: int | None) -> CellComment | None:
+    told = version.comments.filter(cell=cell, state__in=[CommentState.OPEN, CommentState.DONE])
+    return (told.filter(pk=pk) if pk else told).last()

@@ -1,66 +1,134 @@
-"""回答の確認: the department hands its filing on, and the head approves or returns it, on its sheets."""
+"""An activity and its files are handed on, approved, registered and returned on their sheets."""
 
-from collections.abc import Iterator
+import builtins
 from copy import copy
-from typing import Any
+from functools import cached_property
+from typing import Any, cast
 
 from django.forms import BaseForm
-from django.http import HttpResponse
+from django.http import HttpRequest, HttpResponse, HttpResponseBase
 
 from common.municipality import localize
+from common.views import go_to
+from common.wareki import format_date
+from file_register import duties
 from file_register.interview import forms
-from file_register.interview.cell_forms import CellEditor, ReturnForm
-from file_register.interview.cells import AnswerSheet, sheets_of
-from file_register.interview.comment_services import SEE_COMMENTS, return_filing
-from file_register.interview.facts import Version, files_of
+from file_register.interview.cell_forms import ReturnForm
+from file_register.interview.cells import AnswerLine, AnswerSheet, placed_comments, question_url, tab_of
+from file_register.interview.comment_services import comment_on_cell, return_filing
+from file_register.interview.facts import Version
+from file_register.interview.findings import findings_of
 from file_register.interview.services import may_change
-from file_register.interview.steps import (
-    ACTIVITY,
-    is_new,
-    kind_of,
-    lacks_keeping,
-    url_for,
-)
+from file_register.interview.steps import ACTIVITY, Kind, kind_of, url_for
 from file_register.models import PersonalFileVersion
-from organization import modules, rules
+from history.approvals import Line, approval_lines, as_returned, change_reasons
+from organization import rules
 from organization.http import SignedInRequest
 from organization.paper_approvals import PaperApprovalMissing, works_alone
+from registry.cells.filing import Filing
+from registry.cells.lines import PlacedComment, SheetLine
+from registry.cells.states import SEE_COMMENTS
+from registry.cells.views import ReviewView
+from registry.coming import merge_notes, timeline_of
+from registry.duplicates import near_duplicates
 from registry.forms import FilingRegistrationForm
 from registry.misfits.relations import foreseen
-from registry.models import HANDED_ON, ActivityVersion
+from registry.models import HANDED_ON, ActivityStatus, ActivityVersion
 from registry.procedure import filings
-from registry.procedure.views import FilingView, handed_on_message, registered_message
+from registry.procedure.approvals import OwnerChanged, require_same_owner
+from registry.procedure.views import handed_on_message, links_to, registered_message
+from registry.views import ending_context
+from web.editing import ServiceFormView
 from web.forms import StepForm
 from web.paper_approvals import PaperApprovalForm
 
 
-def _fits_in_cell(editor: CellEditor) -> bool:
-    """One text does. Choices get the question's own page."""
-    fields = [field for block in editor.blocks for field in block.all_fields]
-    return len(fields) == 1 and fields[0].widget_type in ("text", "textarea")
+class FilingView(ServiceFormView):
+    """A step of a whole filing, open at the tab `?sheet=`."""
 
+    object: Version
+    kind = ACTIVITY
+    template_name = "file_register/filing.html"
 
-def _doubts(parts: list[Version]) -> Iterator[str]:
-    lead, *files = parts
-    if lacks_keeping(lead) and not files:
-        yield "保有の方法が未確認です。このままでは、業務登録票に「個人情報ファイル 無」と記載されます。"
-    if isinstance(lead, ActivityVersion) and lead.is_searchable and is_new(lead) and not files_of([lead.activity_id]):
-        yield "探せる形で保有する業務ですが、ファイルがありません。業務登録票に「個人情報ファイル 無」と記載されます。"
-    if isinstance(lead, PersonalFileVersion) and modules.is_on("activities") and not lead.activities:
-        yield "ファイルを利用する業務が選択されていません。業務登録票には、このファイルが反映されません。"
+    def get_object(self) -> Version:
+        rows = self.kind.model.objects.select_related("department__parent", "replaces", self.identity)
+        version: Version = self.find(rows)
+        return version
+
+    @property
+    def identity(self) -> str:
+        return "activity" if self.kind is ACTIVITY else "file"
+
+    @cached_property
+    def parts(self) -> list[Version]:
+        return filings.parts_of(self.object)
+
+    def get_shown_rows(self) -> list[Any]:
+        return [*self.parts, *(getattr(part, filings.register_of(part).identity) for part in self.parts)]
+
+    def get_back_url(self) -> str:
+        return filings.page_of(self.object)
+
+    def get_submission(self) -> list[Line]:
+        lead = self.parts[0]
+        submit, approve, send_back = (filings.action(lead, step) for step in ("submit", "approve", "send_back"))
+        lines = [*change_reasons([part for part in self.parts if part.replaces_id])]
+        day = None if lead.replaces_id else timeline_of(lead).wanted_day(lead)
+        if day and day > self.today:
+            lines.append(("効力発生の希望日", format_date(day)))
+        return lines + approval_lines(lead, hands_on=[submit], approves=approve, returns=[send_back])
+
+    def get_filing(self) -> Filing:
+        """A file that was drafted later may be a step behind its activity, and is then only read."""
+        parts = self.parts
+        is_review = self.object.status in HANDED_ON
+        returned = as_returned(parts, [filings.action(part, "send_back") for part in parts]) if is_review else {}
+        sheets = []
+        comments: list[PlacedComment] = []
+        for part in parts:
+            editor = self.user if not is_review and may_change(self.user, part) else None
+            sheet = AnswerSheet(part, has_files=len(parts) > 1, returned=returned.get(part), editor=editor)
+            sheet.may_comment = is_review and part.status == self.object.status
+            comments += placed_comments(part, with_fresh=sheet.may_comment)
+            sheets.append(sheet)
+        return Filing(
+            sheets,
+            comments=comments,
+            findings=list(findings_of(parts, comments)),
+            submission=self.get_submission(),
+            tab=self.request.GET.get("sheet", ""),
+            default=tab_of(self.object),
+        )
+
+    @cached_property
+    def filing(self) -> Filing:
+        return self.get_filing()
+
+    def page_context(self, form: BaseForm) -> dict[str, Any]:
+        parts = self.parts
+        lead = parts[0]
+        held = [part for part in parts if isinstance(part, PersonalFileVersion) and not part.ends_on]
+        files = [duties.as_filed(file, self.today) for file in held]
+        return {
+            "filing": self.filing,
+            "lead": lead,
+            "parts": parts,
+            "decisions": [(file, duties.judged(file, day=self.today)[0]) for file in files],
+            "merges": list(merge_notes(parts)),
+            "duplicates": near_duplicates(parts),
+            "foreseen": foreseen(parts, self.today),
+            "ending": links_to(filings.ending_with(lead)),
+        }
 
 
 class HandOnView(FilingView):
     """The only officer hands nothing on: they name the 決裁 on paper, register and publish here."""
 
     request: SignedInRequest
-    object: Version
-    kind = ACTIVITY
-    template_name = "file_register/check_answers.html"
     service: Any = filings.hand_on
 
     def get_object(self) -> Version:
-        version: Version = self.find(self.kind.model.objects.select_related("department__parent"))
+        version = super().get_object()
         self.is_alone = works_alone(self.user)
         self.is_released = self.request.method == "POST" and forms.MARK not in self.request.POST
         self.completes = self.is_alone and not self.is_released
@@ -97,9 +165,6 @@ class HandOnView(FilingView):
             return filings.landing_url(result)
         return url_for("register", result) if self.is_alone else self.get_back_url()
 
-    def get_back_url(self) -> str:
-        return filings.page_of(self.object)
-
     def get_button(self) -> tuple[str, str]:
         """Its label, and what follows."""
         if self.is_alone:
@@ -109,78 +174,104 @@ class HandOnView(FilingView):
             return "承認依頼", "課長が承認すると、情報公開課に提出されます。"
         return "提出", "情報公開課へ提出します。登録または差戻しまで、内容は変更できません。"
 
-    def get_shown_sheet(self, sheets: list[AnswerSheet]) -> AnswerSheet:
-        """Return the chosen tab's, else the first with an open comment, else that of the URL."""
-        chosen = [sheet for sheet in sheets if sheet.tab == self.request.GET.get("sheet")]
-        commented = [sheet for sheet in sheets if sheet.open_lines]
-        own = [sheet for sheet in sheets if sheet.version == self.object]
-        return (chosen or commented or own or sheets)[0]
-
-    def open_editors(self, sheet: AnswerSheet) -> None:
-        for line in sheet.open_lines:
-            if line.question and line.comment and "items" not in line.question.fields:  # which bring their categories
-                form = sheet.kind.form(instance=copy(sheet.version), auto_id=f"id_{line.key}_%s")
-                editor = CellEditor(form, sheet.version, line.question, self.user)
-                if _fits_in_cell(editor):
-                    editor.blocks[0].fields[0].field.widget.attrs["aria-describedby"] = f"said-{line.comment.pk}"
-                    line.editor = editor
-
-    def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
-        context = super().get_context_data(**kwargs)
-        versions = self.get_parts()
-        lead = versions[0]
-        sheets = sheets_of(versions)
-        shown = self.get_shown_sheet(sheets)
-        editable = [sheet for sheet in sheets if may_change(self.user, sheet.version)]
-        if shown in editable:
-            self.open_editors(shown)
+    def page_context(self, form: BaseForm) -> dict[str, Any]:
+        lead = self.parts[0]
+        editable = [sheet for sheet in cast(list[AnswerSheet], self.filing.sheets) if sheet.may_edit]
         label, follows = self.get_button()
-        return context | {
-            "lead": lead,
-            "sheets": sheets,
-            "shown": shown,
-            "changed": [line for sheet in sheets for line in sheet.changed_lines],
-            "may_edit": shown in editable,
+        return super().page_context(form) | {
+            "heading": label,
+            "follows": localize(follows),
             "may_add_file": kind_of(lead) is ACTIVITY and rules.may(self.user, "create_personal_file"),
             "return_reason": "" if lead.return_reason == SEE_COMMENTS else lead.return_reason,
-            "commented": [line for sheet in sheets for line in sheet.lines if line.comment],
-            "open_lines": [line for sheet in editable for line in sheet.open_lines],
-            "missing": [line for sheet in editable for line in sheet.lines if line.is_missing],
-            "label": label,
-            "follows": localize(follows),
-            "doubts": [] if lead.ends_on else list(_doubts(versions)),
-            "foreseen": foreseen(versions, self.today),
+            "missing": [question_url(sheet.version, key) for sheet in editable for key in sheet.missing],
         }
 
 
-class ApproveView(HandOnView):
+class FilingReviewView(FilingView, ReviewView):
+    step: str
+
+    @cached_property
+    def step_route(self) -> str:  # type: ignore[override]
+        return f"{self.step}_{self.kind.code}"
+
+    @cached_property
+    def review_route(self) -> str:  # type: ignore[override]
+        return f"review_{self.kind.code}"
+
+    def save_comment(self, line: SheetLine, own: PlacedComment | None, text: str) -> None:
+        comment_on_cell(cast(AnswerLine, line), text=text, actor=self.user)
+
+    def send_back(self, reason: str) -> None:
+        filings.send_back(self.object, reason=reason, actor=self.user)
+
+
+class ApproveView(HandOnView, FilingReviewView):
+    step = "approve"
     service = filings.approve
 
     def get_button(self) -> tuple[str, str]:
         return super().get_button() if self.is_alone else ("承認", "承認すると、情報公開課に提出されます。")
 
+
+class RegisterView(FilingReviewView):
+    step = "register"
+    service = filings.register
+    form_class = FilingRegistrationForm
+    form_takes = {"version": "object"}
+    submit_label = "登録"
+
+    def get_success_message(self, result: Version) -> str:
+        return registered_message(result, "廃止を登録しました。" if self.parts[0].ends_on else "登録しました。")
+
+    def get_next_url(self, result: Version) -> str:
+        return filings.landing_url(result)
+
     def page_context(self, form: BaseForm) -> dict[str, Any]:
-        return super().page_context(form) | {"return_url": url_for("return", self.object)}
+        context = super().page_context(form)
+        lead = self.parts[0]
+        if lead.ends_on:
+            context["heading"] = "廃止を登録"
+        if isinstance(self.object, ActivityVersion) and self.object.ends_on:
+            context |= ending_context(self.user, self.object, self.object.ends_on, self.today)
+        try:
+            require_same_owner(lead, lead.department)
+        except OwnerChanged as refusal:
+            context["outdated"] = str(refusal)
+        return context
 
 
-class ReturnView(FilingView):
-    """差戻し, with a comment on any cell that the department can change."""
+def review_filing(request: HttpRequest, pk: int, kind: Kind) -> HttpResponseBase:
+    is_with_head = kind.model.objects.filter(pk=pk, status=ActivityStatus.AWAITING_HEAD).exists()
+    view = ApproveView if is_with_head else RegisterView
+    return view.as_view(kind=kind)(request, pk=pk)
+
+
+class ReturnView(ServiceFormView):
+    """The review has 差戻し. This route keeps its POST, which brings its comments along."""
 
     object: Version
     kind = ACTIVITY
-    template_name = "file_register/return_filing.html"
     service = return_filing
     form_class = ReturnForm
     submit_label = "差戻し"
+    is_destructive = True
     success_message = "所管課へ差し戻しました。"
 
     def get_object(self) -> Version:
         version: Version = self.find(self.kind.model.objects.all())
-        self.sheets = sheets_of([part for part in filings.parts_of(version) if part.status in HANDED_ON])
         return version
 
+    def get(self, request: HttpRequest, *args: builtins.object, **kwargs: builtins.object) -> HttpResponse:
+        is_with_head = self.object.status == ActivityStatus.AWAITING_HEAD
+        return go_to(request, url_for("approve" if is_with_head else "register", self.object))
+
     def form_options(self) -> dict[str, Any]:
-        return {"lines": [line for sheet in self.sheets for line in sheet.lines if line.question]}
+        sheets = [AnswerSheet(part) for part in filings.parts_of(self.object) if part.status in HANDED_ON]
+        lines = {f"comment-{sheet.tab}-{line.key}": line for sheet in sheets for line in sheet.all_lines if line.url}
+        return {"lines": {name: line for name, line in lines.items() if name in self.request.POST}}
+
+    def get_breadcrumbs(self) -> list[str]:
+        return [self.object.name, self.get_back_url()]
 
     def get_back_url(self) -> str:
         return filings.page_of(self.object)

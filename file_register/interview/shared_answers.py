@@ -63,9 +63,11 @@ def shared_fact(version: Version, question: Question) -> str:
     if isinstance(version, ActivityVersion):
         names = SHARED_FIELDS | {"collection_method": "collected_from"}
         return next((fact for fact, name in names.items() if name in question.fields), "")
-    # A new file narrows what it took from its activity, and a draft's count is entered at once.
-    if is_new(version) or (question.key == "persons" and version.status != ActivityStatus.REGISTERED):
+    # A new file narrows what it took from its activity, but after a return it is mended.
+    if is_new(version) and not version.return_reason:
         return ""
+    if question.key == "persons" and not is_new(version) and version.status != ActivityStatus.REGISTERED:
+        return ""  # a draft's count is entered at once
     return next((fact for fact in [*SHARED_FIELDS, "collection_method"] if fact in question.fields), "")
 
 

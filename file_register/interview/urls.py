@@ -16,6 +16,8 @@ def _pages(kind: Kind, prefix: str, create: type[views.QuestionsView]) -> list[U
         path(f"{version}/resume/", views.ResumeView.as_view(kind=kind), name=f"resume_{code}"),
         path(f"{version}/submit/", review.HandOnView.as_view(kind=kind), name=f"submit_{code}"),
         path(f"{version}/approve/", review.ApproveView.as_view(kind=kind), name=f"approve_{code}"),
+        path(f"{version}/register/", review.RegisterView.as_view(kind=kind), name=f"register_{code}"),
+        path(f"{version}/review/", review.review_filing, {"kind": kind}, name=f"review_{code}"),
         path(f"{version}/return/", review.ReturnView.as_view(kind=kind), name=f"return_{code}"),
         path(f"{version}/cells/<slug:cell>/", cell_views.EditCellView.as_view(kind=kind), name=f"edit_cell_of_{code}"),
         path(f"{version}/cells/<slug:cell>/reply/", cell_views.ReplyView.as_view(kind=kind), name=f"reply_on_{code}"),

@@ -1,4 +1,4 @@
-"""A reviewer's comments on the cells of a returned activity or file."""
+"""A reviewer's comments on the cells of an activity or a file."""
 
 from django.db import models
 from django.db.models import Q
@@ -6,11 +6,12 @@ from django.db.models import Q
 from common.validators import reason_text
 from file_register.models.files import PersonalFileVersion
 from history.models import TrackedModel
+from registry.cells.states import CommentState
 from registry.models import ActivityVersion
 
 
 class CellComment(TrackedModel):
-    """A cell has one comment. That of a later return replaces it, and the trail keeps the earlier one."""
+    """A reviewer has one for a cell in each review."""
 
     activity_version = models.ForeignKey(
         ActivityVersion, models.PROTECT, null=True, blank=True, related_name="comments", verbose_name="業務登録"
@@ -25,10 +26,11 @@ class CellComment(TrackedModel):
     )
     cell = models.CharField("欄", max_length=60)
     label = models.TextField("欄の名称")
-    text = models.TextField("コメント", validators=[reason_text])
+    text = models.TextField("コメント", blank=True, validators=[reason_text])  # empty once it is taken back
     # Another answer than this one settles the comment.
     wording = models.TextField("コメント時の記載", blank=True)
     reply = models.TextField("修正しない理由", blank=True, validators=[reason_text])
+    state = models.CharField("状態", max_length=10, choices=CommentState, default=CommentState.OPEN)
     written_by = models.ForeignKey("organization.User", models.PROTECT, related_name="+", verbose_name="記入者")
     written_on = models.DateField("記入日")
 
@@ -42,8 +44,6 @@ class CellComment(TrackedModel):
                 condition=Q(activity_version__isnull=True, file_version__isnull=False)
                 | Q(activity_version__isnull=False, file_version__isnull=True),
             ),
-            models.UniqueConstraint(name="cellcomment_once_on_activity", fields=["activity_version", "cell"]),
-            models.UniqueConstraint(name="cellcomment_once_on_file", fields=["file_version", "cell"]),
         ]
 
     def __str__(self) -> str:

@@ -142,6 +142,7 @@ RECORDS = {
     "comment_on_proposal": Rule(
         "欄へのコメント", {Role.HEAD: own(AWAITING_HEAD), Role.OFFICE: ward(SUBMITTED)}, only=EDITS
     ),
+    "review_proposal": Rule("案件の審査", {Role.HEAD: own(AWAITING_HEAD), Role.OFFICE: ward(SUBMITTED)}, only=EDITS),
     "answer_comments": Rule("コメントへの対応", _WRITE, only=EDITS),
     "keep_templates": Rule("空欄の書式の引継ぎ", {Role.SYSTEM: ward(DRAFT)}, only=EDITS),
     "request_approval": Rule(

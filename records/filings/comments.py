@@ -1,85 +1,76 @@
-"""The reviewers' comments as 回答の確認 shows them: where each stands, and whether it is answered."""
+"""Where the comments on a proposal stand, and whether their cells have changed since."""
 
 from collections.abc import Iterable, Sequence
-from dataclasses import dataclass
 from functools import cache
 
 from django.urls import reverse
 
 from records.filings.links import part_url, question_url
-from records.filings.topics import column_of
-from records.interview.cells import cell_of
-from records.models import CommentState, Proposal, RecordVersion, ReviewComment
+from records.filings.topics import CHANGE_DAY, CHOICE, column_of, day_field, query_for
+from records.interview.cells import all_questions
+from records.models import CommentState, Paper, Proposal, RecordVersion, ReviewComment
 from records.review.commenting import places_of, reason_lines
 from records.review.services.comments import Part
 from records.sheets.kinds import kind_of
+from registry.cells.lines import PlacedComment
+from registry.cells.states import SEE_COMMENTS
+
+OWN = "filing-"  # begins the key of a line that the proposal says of itself
 
 
-@dataclass(frozen=True)
-class PlacedComment:
-    comment: ReviewComment
-    part: Part
-    sheet_number: int  # 0 for a paper or the proposal itself
-    is_mended: bool  # its field was changed on another page, which leaves the comment open
-
-    @property
-    def is_open(self) -> bool:
-        return self.comment.state == CommentState.OPEN and not self.is_mended
-
-    @property
-    def is_answered(self) -> bool:
-        return self.comment.state == CommentState.DONE or self.is_mended
-
-    @property
-    def cell(self) -> str:
-        if not isinstance(self.part, RecordVersion):
-            return ""
-        return cell_of(self.part, column_of(self.comment.field))
-
-    @property
-    def where(self) -> str:
-        if isinstance(self.part, RecordVersion):
-            return f"{self.sheet_number}枚目　{kind_of(self.part).label}"
-        return self.comment.part_words or "案件"
-
-    @property
-    def url(self) -> str:
-        """Return its place on 回答の確認, relative to that page."""
-        tab = f"?sheet={self.sheet_number}" if self.sheet_number else ""
-        return f"{tab}#comment-{self.comment.pk}"
-
-    @property
-    def reply_url(self) -> str:
-        return reverse("answer_comments", args=[self.comment.proposal_id], query={"comment": self.comment.pk})
-
-    @property
-    def edit_url(self) -> str:
-        if isinstance(self.part, RecordVersion):
-            return question_url(self.part, field=self.comment.field)
-        return f"{part_url(self.part)}#id_{self.comment.field}"
+def wordings_of(part: Part) -> dict[str, str]:
+    """Return what it says under each name that a comment can have: of a field, a cell or a choice."""
+    texts = {place.name: place.text for place in places_of(part)}
+    if not isinstance(part, RecordVersion) or part.is_end:
+        return texts
+    cells: dict[str, list[str]] = {}
+    for field in kind_of(part).fields:
+        cells.setdefault(field.cell, []).append(texts.get(field.name, ""))
+    choices = {CHOICE + question.key: question.words(part) for question in all_questions(part) if question.choices}
+    if part.is_change:
+        texts[CHANGE_DAY] = texts.get(day_field(part), "")
+    return {cell: "\n".join(filter(None, words)) for cell, words in cells.items()} | choices | texts
 
 
 def place_comments(
-    proposal: Proposal, records: Sequence[RecordVersion], comments: Iterable[ReviewComment]
+    proposal: Proposal, parts: Sequence[RecordVersion | Paper], comments: Iterable[ReviewComment]
 ) -> list[PlacedComment]:
-    """Return the unanswered ones first. Nobody can answer for a sheet or paper that was removed, so theirs go."""
-    numbers: dict[Part, int] = {record: number for number, record in enumerate(records, start=1)}
-    wordings = cache(lambda part: {place.name: place.text for place in places_of(part)})
+    """`parts` are the tabs. Nobody can answer for a sheet or paper that was removed, so its comments go."""
+    numbers: dict[Part, int] = {part: number for number, part in enumerate(parts, start=1)}
+    wordings = cache(wordings_of)
     placed = []
     for comment in comments:
         part: Part = comment.record or comment.paper or proposal
-        number = numbers.get(part, 0)
-        if number:
-            part = records[number - 1]
-        elif comment.record or (comment.paper and comment.paper.is_removed):
+        if part is proposal:
+            tab = ""
+            field = OWN + comment.field
+            where = "案件"
+        elif number := numbers.get(part):
+            part = parts[number - 1]
+            tab = str(number)
+            field = column_of(comment.field)
+            where = _name(part, number)
+        else:
             continue
-        is_open = comment.state == CommentState.OPEN
-        is_mended = is_open and wordings(part).get(comment.field, comment.wording) != comment.wording
-        placed.append(PlacedComment(comment, part, number, is_mended))
-    return sorted(placed, key=lambda one: (not one.is_open, not one.sheet_number, one.sheet_number))
+        is_told = comment.state in (CommentState.OPEN, CommentState.DONE)
+        is_mended = is_told and wordings(part).get(comment.field, comment.wording) != comment.wording
+        reply_url = reverse("answer_comments", args=[proposal.pk], query={"comment": comment.pk})
+        placed.append(PlacedComment(comment, tab, field, where, _edit_url(part, comment.field), reply_url, is_mended))
+    return placed
+
+
+def _name(part: RecordVersion | Paper, number: int) -> str:
+    return f"資料「{part}」" if isinstance(part, Paper) else f"{number}枚目　{kind_of(part).label}"
+
+
+def _edit_url(part: Part, field: str) -> str:
+    if isinstance(part, RecordVersion):
+        return question_url(part, **query_for(part, field))
+    query = "?checking=1" if isinstance(part, Proposal) else ""
+    return f"{part_url(part)}{query}#id_{field}"
 
 
 def own_reason(proposal: Proposal, comments: Iterable[ReviewComment]) -> str:
-    """Return the reason of the 差戻し without the lines that repeat a comment."""
-    repeated = set(reason_lines(comments).splitlines())
+    """Return the reason of the 差戻し without the lines that only repeat the comments."""
+    repeated = {SEE_COMMENTS, *reason_lines(comments).splitlines()}
     return "\n".join(line for line in proposal.return_reason.splitlines() if line not in repeated).strip()

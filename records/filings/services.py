@@ -1,15 +1,15 @@
 """Saves one cell through the services of the interview and of a 変更."""
 
 from datetime import date
+from typing import cast
 from uuid import UUID
 
 from django.db import transaction
 
-from history.errors import DomainError
 from history.once import once
 from history.writing import Actor
 from organization.locks import locked
-from records.filings.topics import column_of
+from records.filings.topics import CHOICE, column_of
 from records.interview.cells import all_questions, cell_of
 from records.interview.forms import PageArguments
 from records.interview.services import answer_questions
@@ -21,7 +21,8 @@ from records.register.services.revisions import START_FIELDS
 from records.sheets.data_categories import FIELDS as CATEGORIES
 from records.sheets.kinds import kind_of
 from registry.cells.guards import OtherVersion as OtherVersion
-from registry.cells.guards import require_no_other_reply, version_to_change
+from registry.cells.guards import version_to_change
+from registry.cells.services import store_reply
 
 
 @transaction.atomic
@@ -41,7 +42,9 @@ def _commented_values(comment: ReviewComment) -> list[object]:
     if record is None or record.is_end:
         return []
     name = column_of(comment.field)
-    cell = cell_of(record, name)
+    if name.startswith(CHOICE):
+        return [question.answer(record) for question in all_questions(record) if CHOICE + question.key == name]
+    cell = cell_of(record, name) if name in kind_of(record).editable else name
     if not cell:
         return [getattr(record, name, None)]
     values = [getattr(record, field.name) for field in kind_of(record).fields if field.cell == cell]
@@ -52,14 +55,9 @@ def _commented_values(comment: ReviewComment) -> list[object]:
 def reply_to_comment(proposal: Proposal, *, comment: int, reply: str, actor: Actor) -> ReviewComment:
     """修正せずに回答. Raises DomainError for a comment that has another reply, or awaits none."""
     proposal = locked(proposal, actor, "answer_comments")
-    told = proposal.comments.filter(pk=comment, state__in=[CommentState.OPEN, CommentState.DONE]).first()
-    if told is None:
-        raise DomainError("回答するコメントがありません。「回答の確認」で、コメントを確認してください。")
-    if told.state == CommentState.DONE:
-        require_no_other_reply(told.reply, reply)
-        if told.reply == reply:
-            return told
-    return told.store_as(actor, action="answer_comments", state=CommentState.DONE, reply=reply)
+    told = proposal.comments.filter(pk=comment).first()
+    store_reply(told, reply=reply, actor=actor, action="answer_comments")
+    return cast(ReviewComment, told)
 
 
 @once()

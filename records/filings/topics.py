@@ -1,9 +1,8 @@
 """What one 変更 link asks: the questions of a cell, of a field or of a check, or a single question."""
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
-
-from django.http import QueryDict
+from typing import Any
 
 from records.interview.cells import all_questions, cell_of, question_of, questions_in
 from records.interview.script import Question
@@ -13,6 +12,8 @@ from records.sheets.kinds import LINKAGE, kind_of
 
 # A comment is stored under the name of a form's field, and these two are no columns.
 _COLUMNS = {"criterion": "criterion_type", "contractor": "partner_name"}
+CHOICE = "choice-"  # begins the name of a comment on an answer that is no field
+CHANGE_DAY = "change_day"  # the name of a comment on the day of a 変更 that has no cell
 # Choices write their sentences into these fields, a line each.
 SENTENCE_FIELDS = ("protection", "demanded_measures", "linkage_form")
 ITEM_FIELDS = frozenset({"items", "provided_items", "received_items", "kinds", "kinds_other"})
@@ -35,6 +36,15 @@ def column_of(field: str) -> str:
     return _COLUMNS.get(field, field)
 
 
+def query_for(record: RecordVersion, name: str) -> dict[str, str]:
+    """Return the query that asks what a comment under that name is about."""
+    if name.startswith(CHOICE):
+        return {"question": name.removeprefix(CHOICE)}
+    if name == CHANGE_DAY:
+        return {"day": "1"}
+    return {"field": name} if column_of(name) in kind_of(record).editable else {"cell": name}
+
+
 def day_field(change: RecordVersion) -> str:
     """Return the field in which a 変更 keeps the day from which it holds."""
     if kind_of(change) is LINKAGE:
@@ -44,7 +54,7 @@ def day_field(change: RecordVersion) -> str:
     return "continues_from" if getattr(change, "continues_from", None) else "period_from"
 
 
-def find_topic(record: RecordVersion, records: Sequence[RecordVersion], query: QueryDict) -> Topic | None:
+def find_topic(record: RecordVersion, records: Sequence[RecordVersion], query: Mapping[str, Any]) -> Topic | None:
     """Read `question`, `cell`, `day`, or `field` with an optional `check`. `records`: of the proposal."""
     for question in all_questions(record):
         if question.choices and question.key == query.get("question"):

@@ -113,7 +113,8 @@ class CompleteRecordForm(_PartialRecordForm):
         missing = completing.missing_fields(self.instance)
         self.needed = frozenset()
         self.optional_notes = self.optional_notes | dict.fromkeys(missing, "要記入")
-        self.keep_only(["lock", *missing, *map(self.field_of, completing.open_fields(self.instance))])
+        asked = ["criterion" if name == "criterion_type" else name for name in completing.open_fields(self.instance)]
+        self.keep_only(["lock", *missing, *asked])
 
 
 @cache

@@ -10,15 +10,7 @@ from history.models import TrackedModel, TrackedQuerySet
 from organization.models import User
 from records.models.about import AboutPart, at_most_one
 from records.models.proposals import Proposal
-
-
-class CommentState(models.TextChoices):
-    """コメントの状態."""
-
-    UNDER_REVIEW = "review", "確認中"
-    OPEN = "open", "未対応"
-    DONE = "done", "対応済"
-    KEPT = "kept", "参考"  # the file went on all the same: nobody has to see to it
+from registry.cells.states import CommentState as CommentState  # its first home
 
 
 class CommentQuerySet(TrackedQuerySet):

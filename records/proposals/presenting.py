@@ -22,12 +22,13 @@ from records.papers.layouts import headings_of
 from records.register.present_names import has_other_address, naming_partners, with_predecessors
 from records.register.superseded import current_version, filed_against
 from records.review.checks import RULES
-from records.review.services.completeness import missing_labels
+from records.review.services.completeness import NO_NUMBER, lacks_number, missing_labels
 from records.review.services.remarks import remarks
 from records.sheets.kinds import KINDS, RecordKind, kind_of
 from records.sheets.sharing import number_of
 from records.sheets.values import written
 from records.states import Status
+from registry.cells.entries import RowTable
 
 
 @dataclass(frozen=True)
@@ -58,11 +59,10 @@ class Card:
         return "効力発生前に終了" if self.current.is_superseded else ""
 
     @property
-    def lacks_number(self) -> bool:
-        """Whether a 業務登録番号 is still to be given before the sheet takes effect."""
-        if self.cancellation or self.record.is_superseded:
-            return False
-        return not (self.record.activity_number or self.in_force or self.record.is_end or self.record.is_migrated)
+    def warnings(self) -> list[str]:
+        """Return what the checks say of it too, and what still holds once it is accepted."""
+        is_coming = not (self.cancellation or self.record.is_superseded or self.in_force)
+        return [NO_NUMBER, *self.remarks] if is_coming and lacks_number(self.record) else self.remarks
 
 
 def cards(user: User, records: Iterable[RecordVersion]) -> list[Card]:
@@ -137,15 +137,6 @@ def _period(record: RecordVersion) -> str:
     if record.period_from.is_blank:
         return ""
     return f"{written(record.period_from)}から{written(record.period_to)}まで{clause}"
-
-
-@dataclass(frozen=True)
-class RowTable:
-    """番号付きの行 of a record, as its page shows them."""
-
-    label: str
-    columns: list[str]
-    rows: list[list[str]]
 
 
 def row_tables(record: Model) -> list[RowTable]:

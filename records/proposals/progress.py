@@ -33,7 +33,7 @@ from web.steps import Button, Link, Step
 
 HANDING_ON = {"request_approval": "承認依頼", "submit_proposal": "提出"}
 _ACTIONS = (
-    *HANDING_ON, "approve_proposal", "send_back_proposal", "accept_proposal", "return_proposal", "comment_on_proposal",
+    *HANDING_ON, "approve_proposal", "send_back_proposal", "accept_proposal", "return_proposal",
     "decide_proposal", "reject_proposal", "report_proposal", "undo_decision", "withdraw_proposal", "edit_proposal",
     "ask_inquiry", "number_proposal", "request_paper", "supplement_paper", "submit_papers", "record_contract",
     "start_registration", "link_activity", "explain_late_filing",

@@ -6,6 +6,7 @@ from functools import partial
 from typing import Any
 
 from django.db.models import Q, QuerySet
+from django.urls import reverse
 
 from common.municipality import localize_lazy
 from common.text import search_key
@@ -108,6 +109,7 @@ def _partner(kind: RecordKind, user: User, pk: int, day: date) -> Subject:
         record.get_absolute_url(),
         note,
         partners=names if key else (),
+        partner_url=reverse("view_partner", args=[record.partner_id]) if record.partner_id else "",
         url_kind=partner_slug(kind),
     )
 

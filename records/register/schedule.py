@@ -4,9 +4,10 @@ from collections.abc import Sequence
 from datetime import date
 
 from common.wareki import format_date
+from history.conflicts import Difference
 from records.models import RecordVersion
 from records.register.services.revisions import START_FIELDS
-from records.review.comparing import Compared, between
+from records.review.comparing import between
 from registry.schedule import Scheduled, scheduled_changes
 
 
@@ -21,5 +22,5 @@ def scheduled_for(record: RecordVersion, versions: Sequence[RecordVersion], toda
     return found
 
 
-def _differences(before: RecordVersion, after: RecordVersion) -> list[Compared]:
+def _differences(before: RecordVersion, after: RecordVersion) -> list[Difference]:
     return [one for name, one in between(before, after).items() if name not in START_FIELDS]

@@ -1,67 +1,29 @@
-"""前回との比べ: what a 変更 changes and what a 差戻し had mended, text by text, for those who review it."""
+"""A record's fields as a person reads them, and whether two of its states read alike."""
 
-from collections.abc import Sequence
-from dataclasses import dataclass
-from typing import Any, Self
-
-from django.utils.safestring import SafeString
+from typing import Any
 
 from common.wareki import PartialDate
 from file_register.activity_lines import names_of
-from printing import marks
-from records.models import Proposal, RecordVersion
-from records.register.superseded import filed_against
+from history.conflicts import Difference
+from records.models import RecordVersion
 from records.sheets.kinds import kind_of
 from records.sheets.stale import in_words_of
 from records.sheets.values import written
-from records.states import Status
 from registry.models import Activity
 
 
-@dataclass(frozen=True)
-class Compared:
-    """One box that changed: both texts as markup, what differs marked; empty for none."""
-
-    label: str
-    before: SafeString
-    after: SafeString
-
-    @classmethod
-    def of(cls, label: str, before: str, after: str) -> Self:
-        """The box `label` with both of its texts."""
-        return cls(label, marks.html(marks.runs(before, after)), marks.html(marks.runs(after, before)))
+def differs(earlier: RecordVersion, record: RecordVersion) -> bool:
+    """Return whether a field or a choice has changed between two states of a record."""
+    others = ("answers", "ends_on", "end_reason")
+    return bool(between(earlier, record)) or any(getattr(earlier, name) != getattr(record, name) for name in others)
 
 
-def compared(record: RecordVersion) -> dict[str, Compared]:
-    """By field, the boxes in which `record` differs from the version that it changes; none of a new one or an end."""
-    before = None if record.is_end else filed_against(record)
-    return between(before, record) if before else {}
-
-
-def as_returned(proposal: Proposal, records: Sequence[RecordVersion]) -> dict[RecordVersion, RecordVersion]:
-    """Return each sheet as it stood when its reviewer last gave it back.
-
-    The office never saw what a head gave back within the department. One statement for each kind of sheet.
-    """
-    returns = ["return_proposal"] if proposal.status == Status.SUBMITTED else ["return_proposal", "send_back_proposal"]
-    returns.append("reopen_proposal")
-    found: dict[RecordVersion, RecordVersion] = {}
-    for model in {type(record) for record in records}:
-        sheets = {record.pk: record for record in records if type(record) is model}
-        trail = model.history.filter(id__in=sheets, action__in=returns).order_by("history_id")
-        last = {line.id: line.instance for line in trail}
-        found |= {sheets[pk]: returned for pk, returned in last.items()}
-    return found
-
-
-def between(earlier: RecordVersion, record: RecordVersion) -> dict[str, Compared]:
+def between(earlier: RecordVersion, record: RecordVersion) -> dict[str, Difference]:
     """By field, the boxes in which two states of a record differ."""
     fields = [record._meta.get_field(name) for name in kind_of(record).editable]
     changed = [one for one in fields if one.value_from_object(record) != one.value_from_object(earlier)]
-    texts = [(one, text_of(earlier, one.name), text_of(record, one.name)) for one in changed]
-    return {
-        one.name: Compared.of(kind_of(record).label_of(one.name), old, new) for one, old, new in texts if old != new
-    }
+    texts = [(field.name, text_of(earlier, field.name), text_of(record, field.name)) for field in changed]
+    return {name: Difference(kind_of(record).label_of(name), old, new) for name, old, new in texts if old != new}
 
 
 def text_of(record: RecordVersion, name: str) -> str:

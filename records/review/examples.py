@@ -16,6 +16,7 @@ from organization.models import User
 from records.sheets.kinds import kind_of
 from records.states import SETTLED, WAITING
 
+FIELDS = ("purpose", "work", "protection", "linkage_form", "demanded_measures")  # which a released POST may ask for
 MOST = 3  # for each field
 _CANDIDATES, _TERMS = 60, 18
 # Words of nearly every title: they say nothing of what a record is about.

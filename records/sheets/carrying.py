@@ -29,13 +29,6 @@ _OF_THE_PARTNER = {
 }
 
 
-def source_of(record: RecordVersion, records: Sequence[RecordVersion]) -> RecordVersion | None:
-    """The nearest earlier sheet of another kind that somebody has saved; None once `record` itself was saved."""
-    if record.lock or record.is_change:
-        return None
-    return earlier_of_another_kind(record, records)
-
-
 def earlier_of_another_kind(record: RecordVersion, records: Sequence[RecordVersion]) -> RecordVersion | None:
     earlier = [one for one in records if one.position < record.position and one.lock and not one.is_end]
     return next((one for one in reversed(earlier) if type(one) is not type(record)), None)

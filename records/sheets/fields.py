@@ -21,7 +21,7 @@ class SheetField:
     cell: str  # the row of the sheet that prints it; empty where none does
     question: str  # a key of fixtures/interview.toml; empty for a link that follows from a typed number
     is_folded: bool = False  # under the question's `more_label`
-    place: str = ""  # its own part of the cell, which the editor's preview marks
+    place: str = ""  # its own part of the cell, by which a released POST of comments names it
     column: str | None = ""  # of import and export, where that is not its name; None where no column carries it
 
 

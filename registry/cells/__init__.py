@@ -1,4 +1,6 @@
-"""What the three registers share when a cell of a sheet is changed, or a comment on it is answered.
+"""The sheet on which the three registers are filed, reviewed and read.
 
-Their services call `guards.py`, and their pages use `forms.py` and templates/registry/cells/.
+A register supplies a `sheets.FilingSheet` for each tab, and its comments and findings (`lines.py`). `filing.py` puts
+them on one page, `views.py` adds the review, and templates/registry/cells/ draws it. The registers' services call
+`services.py` and `guards.py`.
 """

@@ -1,10 +1,23 @@
-"""The reply to a comment, and a cell's form that has to go to another version."""
+"""A review's comment and reason, the reply to a comment, and a cell's form that has to go to another version."""
 
 from django import forms
 from django.http import QueryDict
 
 from history.versions import VersionModel
 from web.forms import StepForm, text_box
+
+
+class ReviewForm(StepForm):
+    """What a review's page sends besides the fields of its step.
+
+    `comment` is on the cell that is open, and `saved_comment` is what was stored when the page was drawn.
+    """
+
+    comment = text_box("コメント", rows=1, required=False)
+    saved_comment = text_box("保存済みのコメント", rows=1, required=False)
+    return_reason = text_box("差戻しの理由", rows=1, required=False)
+
+    optional_notes = {"return_reason": "コメントがある場合は任意"}
 
 
 class ReplyForm(StepForm):

@@ -1,4 +1,4 @@
-"""The checks that keep a cell or a reply from overwriting what its writer has not seen."""
+"""The check that keeps a cell from overwriting what its writer has not seen."""
 
 from collections.abc import Callable
 from datetime import date
@@ -37,9 +37,3 @@ def version_to_change(
     if base != opened and read_cell(base) != read_cell(opened):
         raise OtherVersion(base)
     return base
-
-
-def require_no_other_reply(stored: str, typed: str) -> None:
-    """Raises DomainError. The same reply may be sent twice."""
-    if stored and stored != typed:
-        raise DomainError(f"このコメントには、既に「{stored}」と回答しています。「回答の確認」に戻ってください。")

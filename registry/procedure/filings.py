@@ -14,6 +14,7 @@ from organization import rules
 from organization.locks import lock_parents
 from organization.models import User
 from organization.paper_approvals import note_of, works_alone
+from registry.cells.services import end_review
 from registry.coming import TIMELINES
 from registry.custom_fields import values as custom_values
 from registry.models import UNDECIDED, FiledVersion
@@ -55,11 +56,6 @@ def ending_with(request: FiledVersion, on: date | None = None) -> list[Any]:
     if not (hasattr(request, "activity") and (day := on or request.ends_on)):
         return []
     return [row for its in TIMELINES.values() for row in its.ending_with(request, day)]
-
-
-def summaries(parts: list[Any]) -> list[dict[str, Any]]:
-    """For registry/_filing.html."""
-    return [{"version": one, "noun": register_of(one).noun, **register_of(one).summary(one)} for one in parts]
 
 
 def page_of(version: FiledVersion) -> str:
@@ -111,7 +107,9 @@ def approve(version: Version, *, actor: Actor) -> Version:
     version, parts = _locked(version, actor, "approve")
     note = note_of(actor, action(version, "approve"), version)
     for part in _open_to(actor, "approve", parts, version):
-        store(part, Write(actor, action(part, "approve"), note), status=Status.SUBMITTED)
+        write = Write(actor, action(part, "approve"), note)
+        store(part, write, status=Status.SUBMITTED)
+        end_review(part.comments.all(), write, is_returned=False)
     return version
 
 
@@ -121,7 +119,9 @@ def send_back(version: Version, *, reason: str, actor: Actor) -> Version:
     version, parts = _locked(version, actor, "send_back")
     for part in (one for one in parts if one.status != Status.DRAFT):
         part.status, part.return_reason = Status.DRAFT, reason
-        part.save_as(actor, action=action(part, "send_back"), reason=reason)
+        write = Write(actor, action(part, "send_back"), reason)
+        part.save_as(actor, action=write.action, reason=reason)
+        end_review(part.comments.all(), write, is_returned=True)
     return version
 
 
@@ -148,6 +148,8 @@ def register(version: Version, *, on: date, actor: Actor, publish: bool = False,
     require_same_owner(parts[0], parts[0].department)
     register_of(parts[0]).enact(parts[0], on=on, actor=actor, **options)
     for part in parts:
+        if part.status == Status.SUBMITTED:
+            end_review(part.comments.all(), Write(actor, action(part, "register"), ""), is_returned=False)
         if publish and part.status == Status.SUBMITTED:
             register_of(part).publish(part, actor)
     version.refresh_from_db()

@@ -5,12 +5,16 @@ from datetime import date
 from typing import ClassVar, NamedTuple
 
 from django.db.models import Exists, F, QuerySet
+from django.http import HttpRequest, QueryDict
 from django.urls import reverse
 
 from common import municipality
+from common.views import AsOf
 from history.conflicts import Difference
+from history.stories import Story
 from organization import rules
 from organization.models import User
+from registry.cells.entries import EntrySheet
 from registry.coming import Version
 from registry.models import UNDECIDED, ActivityStatus
 from registry.procedure import menu
@@ -50,6 +54,7 @@ def in_sight(versions: QuerySet, user: User) -> QuerySet:
 class EntryPage:
     """An entry on a day: `shown` is the version in force then, else the newest registered, else the draft.
 
+    The `query` may name the version under way as `version`, and ask for marks by `changes`.
     `pending` is the version under way, and `undecided` the same where it is a change. The buttons are those of today.
     """
 
@@ -57,7 +62,7 @@ class EntryPage:
     editors: ClassVar[Mapping[str, Button]]  # by action
     compare: ClassVar[Callable[[Version, Version], list[Difference]]]
 
-    def __init__(self, user: User, versions: Sequence[Version], day: date, today: date) -> None:
+    def __init__(self, user: User, versions: Sequence[Version], day: date, today: date, query: QueryDict) -> None:
         register, compare = self.register, type(self).compare
         self.pending = pending = next((one for one in versions if one.status in UNDECIDED), None)
         is_submitted = pending is not None and pending.status == ActivityStatus.SUBMITTED
@@ -66,7 +71,12 @@ class EntryPage:
         in_force = next((one for one in registered if one.in_force(day)), None)
         # A first draft that was withdrawn stays to be read by those who saw it.
         first = next((version for version in versions if version.replaces_id is None), versions[0])
-        self.shown = shown = in_force or next(iter(registered), pending or first)
+        asked = pending if pending and str(pending.pk) == query.get("version") and not pending.ends_on else None
+        coming = [version for version in registered if version.valid_from and version.valid_from > day]
+        self.shown = shown = asked or in_force or next(iter(coming[-1:] or registered), pending or first)
+        self.marks = query.get("changes", "1" if asked else "") == "1"
+        self.baseline = next((former for former in registered if self.marks and former.pk == shown.replaces_id), None)
+        self.entry = EntrySheet(shown, Story(registered).numbered)
         self.state = shown.state_on(day)
         self.is_withdrawn = shown.status == ActivityStatus.WITHDRAWN
         self.was_registered = self.is_withdrawn and shown.history.filter(status=ActivityStatus.REGISTERED).exists()
@@ -84,6 +94,21 @@ class EntryPage:
             *menu.corrections(register, user, shown, registered),
             *menu.undo_of_withdrawal(register, user, versions),
         ]
+
+    def context(self, request: HttpRequest, asked: AsOf) -> dict[str, object]:
+        """Return what registry/entries/filed.html shows."""
+        return {
+            "page": self,
+            "entry": self.entry,
+            "marks": self.marks,
+            "as_of": asked,
+            "has_day": bool(request.GET.get("as_of")) and not asked.error,
+            "is_in_force": self.shown.in_force(asked.day),
+        }
+
+    @property
+    def changed_labels(self) -> list[str]:
+        return [difference.label for difference in self.differences]
 
     @property
     def steps(self) -> dict[str, Button]:

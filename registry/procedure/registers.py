@@ -277,10 +277,6 @@ class Register(Timeline):
     def unpublish(self, version: Any, write: Write) -> None:
         """Take an entry that turns out not to have begun off the public registers."""
 
-    def summary(self, version: Any) -> dict[str, Any]:
-        """What registry/_filing.html shows of an undecided version: `lines`, `differences`, perhaps a `decision`."""
-        raise NotImplementedError
-
     def fill(self, version: Any, values: Mapping[str, Any], write: Write) -> None:
         """Set editable `values` and what follows from them, and validate; the version is not saved."""
         for name, value in values.items():

@@ -3,25 +3,21 @@
 from dataclasses import replace
 from typing import Any
 
-from django.http import HttpResponse
-from django.urls import reverse
+from django.http import HttpRequest, HttpResponse
+from django.utils import timezone
 
 from common.municipality import localize
-from common.wareki import format_date
-from history.approvals import approval_lines, change_reasons
+from common.views import go_to
 from organization import rules
 from organization.models import User
 from organization.paper_approvals import works_alone
-from registry.coming import merge_notes, timeline_of
-from registry.duplicates import near_duplicates
-from registry.forms import FilingRegistrationForm
-from registry.misfits.relations import foreseen
+from registry.coming import timeline_of
 from registry.procedure import corrections, filings
-from registry.procedure.approvals import OwnerChanged, require_same_owner
 from registry.procedure.forms import CorrectAbolitionForm, CorrectDayForm, ReasonForm, UndoAbolitionForm, UndoForm
 from registry.procedure.registers import Register
 from registry.procedure.remainders import Scope, remainders
 from registry.procedure.steps import Status
+from signin import buffering
 from web.editing import ServiceFormView
 
 
@@ -39,36 +35,6 @@ class RemaindersMixin(ServiceFormView):
         return context | {
             "remainders": remainders(self.user, self.url_name, replace(self.get_scope(), restored=restored))
         }
-
-
-class FilingView(ServiceFormView):
-    """A step of a whole filing, beside each of its parts."""
-
-    def get_parts(self) -> list[Any]:
-        """Those that the step concerns."""
-        return filings.parts_of(self.object)
-
-    def get_shown_rows(self) -> list[Any]:
-        parts = filings.parts_of(self.object)
-        return [*parts, *(getattr(part, filings.register_of(part).identity) for part in parts)]
-
-    def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
-        """With `filing`, `submission`, for registry/_filing.html, `merges` and `ending`."""
-        parts = self.get_parts()
-        submit, approve = (filings.action(parts[0], step) for step in ("submit", "approve"))
-        returns = [filings.action(parts[0], "send_back")]
-        approval = approval_lines(parts[0], hands_on=[submit], approves=approve, returns=returns)
-        submission = [*change_reasons(parts), *approval]
-        if (
-            not parts[0].ends_on
-            and (day := timeline_of(parts[0]).wanted_day(parts[0]))
-            and (parts[0].replaces_id or day > self.today)
-        ):
-            label = "変更する日" if parts[0].replaces_id else "効力発生の希望日"
-            submission.insert(0, (label, format_date(day)))
-        context = {"filing": filings.summaries(parts), "submission": submission, "merges": list(merge_notes(parts))}
-        context["duplicates"] = near_duplicates(parts)
-        return super().get_context_data(**kwargs) | context | {"ending": links_to(filings.ending_with(parts[0]))}
 
 
 def links_to(versions: list[Any]) -> list[tuple[str, str]]:
@@ -90,7 +56,7 @@ def handed_on_message(user: User, version: Any) -> str:
     return "" if works_alone(user) else localize("情報公開課へ提出しました。")
 
 
-class WithdrawView(FilingView):
+class WithdrawView(ServiceFormView):
     service = filings.withdraw
     form_class = ReasonForm
     submit_label = "取下げ"
@@ -98,8 +64,9 @@ class WithdrawView(FilingView):
     success_message = "取り下げました。"
     is_destructive = True
 
-    def get_parts(self) -> list[Any]:
-        return filings.withdrawn_with(self.object, super().get_parts())
+    def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
+        parts = filings.withdrawn_with(self.object, filings.parts_of(self.object))
+        return super().get_context_data(withdrawn=links_to(parts) if len(parts) > 1 else [], **kwargs)
 
 
 class UndoWithdrawalView(RemaindersMixin):
@@ -107,42 +74,6 @@ class UndoWithdrawalView(RemaindersMixin):
     submit_label = "取下げを取消し"
     explanation = "誤って行った取下げを取り消します。取下げの前の状態（下書きまたは提出済）に戻ります。"
     success_message = "取下げを取り消しました。"
-
-
-class RegisterView(FilingView):
-    service = filings.register
-    form_class = FilingRegistrationForm
-    form_takes = {"version": "object"}
-    submit_label = "登録"
-    explanation = "登録し、効力発生日から有効にします。"
-    success_message = "登録しました。"
-
-    def get_object(self) -> Any:
-        version = super().get_object()
-        if filings.lead_of(version).ends_on:
-            self.submit_label, self.explanation = "廃止を登録", "所管課の申請のとおり廃止します。"
-            self.success_message = "廃止を登録しました。"
-        return version
-
-    def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
-        """With `foreseen` and `outdated`, for registry/_foreseen.html."""
-        parts = self.get_parts()
-        context = super().get_context_data(**kwargs) | {"foreseen": foreseen(parts, self.today)}
-        try:
-            require_same_owner(parts[0], parts[0].department)
-        except OwnerChanged as refusal:
-            context["outdated"] = str(refusal)
-        return context
-
-    def get_success_message(self, result: Any) -> str:
-        return registered_message(result, self.success_message)
-
-    def get_next_url(self, result: Any) -> Any:
-        return filings.landing_url(result)
-
-    def return_url(self) -> str:
-        """The office comes here straight from its task."""
-        return reverse(filings.action(self.object, "send_back"), args=[self.object.pk])
 
 
 class AbolishView(ServiceFormView):
@@ -162,6 +93,18 @@ class RequestAbolitionView(AbolishView):
         """The only officer would wait for their own registration."""
         its = filings.register_of(result)
         return its.url(result, its.register if rules.may_on(self.user, its.register, result) else "")
+
+
+class WholeEntryView(ServiceFormView):
+    """The released editor of all fields. A draft is edited on its sheet, so only unsaved input has a page here."""
+
+    template_name = "registry/whole_entry.html"
+
+    def get(self, request: HttpRequest, *args: Any, **kwargs: Any) -> HttpResponse:
+        is_draft = self.object.status == Status.DRAFT
+        if is_draft and not buffering.find(self.user, f"{request.path}#0", now=timezone.now()):
+            return go_to(request, filings.action(self.object, "submit"), pk=self.object.pk)
+        return super().get(request, *args, **kwargs)
 
 
 class CorrectView(ServiceFormView):

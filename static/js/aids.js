@@ -1,4 +1,4 @@
-// aids.js — the checks and the examples beside an editor's fields follow what is typed.
+// aids.js — the checks beside an editor's fields follow what is typed.
 //
 //   form[data-aids-url]    answers with the [data-aid] elements for the buffered input; asked after each autosave
 //   form[data-aids-due]    the page came without some of them: asked at once

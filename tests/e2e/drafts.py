@@ -106,13 +106,18 @@ def send_to_the_office(record, section="shuno"):
     steps.approve_proposal(record.proposal, actor=person(f"{section}-kacho"))
 
 
-def submitted_use():
-    """The school's 目的外利用記録票, filled and submitted: the schools may answer."""
+def filled_use():
+    """The school's 目的外利用記録票."""
     use = use_draft()
     schools = Department.objects.get(name="区立中学校")
     values = FILLED_USE | {"providing_department": schools}
     drafting.edit_record(use, values=values, lock=use.lock, actor=person("shien-tanto"))
-    send_to_the_office(use, "shien")
+    return use
+
+
+def submitted_use():
+    """The schools may answer."""
+    send_to_the_office(use := filled_use(), "shien")
     return use
 
 

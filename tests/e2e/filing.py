@@ -19,29 +19,11 @@ PURPOSE = (
     "滞納者の金融機関への預金調査をオンラインで照会することにより、滞納整理業務の効率化を図る。\n"
     "また、紙や郵送代の経費削減および回答書の入力などの業務量を削減する。"
 )
-COLLECTION = {  # label: what the clerk types
-    "電算結合の目的": PURPOSE,
-    "結合年月日": "R4.6",
-    "結合変更年月日": "年 月",
-    "相手方の名称": "株式会社NTTデータ",
-    "相手方の住所": "東京都江東区豊洲3-3-3　豊洲センタービル",
-    "提供する保有個人情報": "氏名、フリガナ、住所、生年月日、性別",
-    "提供を受ける個人情報": "氏名、フリガナ、住所、生年月日、性別\n口座の有無、取引明細（口座有の場合）",
-    "個人情報保護管理責任者": "区民部収納課長",
-}
 SCHOOL_TITLE = "「指導に関する業務」における目的外利用に関する審議会事前一括承認基準の適用について"
-SCHOOL = {
-    "目的外利用する業務登録番号": "1309-14",
-    "目的外利用する所管課名": "教育振興部　学校教育支援センター",
-    "目的外利用する業務の目的": "不登校に関する実態調査を実施するにあたり、対象者を特定するため",
-    "目的外利用させる業務登録番号": "1303-02",
-    "目的外利用させる所管課名": "教育振興部　区立中学校",
-    "目的外利用させる業務の名称": "指導に関する業務",
-    "利用期間の初日": "R4.4.1",
-    "利用期間の末日": "R5.3.31",
-    "適用日": "令和4年4月1日",
-    "個人情報保護管理責任者": "学校教育支援センター所長",
-}
+CHOICES = [  # of a linkage's last two pages, by a word of the question
+    {"回線": "LGWAN", "頻度": "毎日", "どこまで": "未確認", "停止": "紙や郵送で代替"},
+    {"閲覧しますか": "閲覧しない", "操作の記録": "所管課が毎月", "消去": "契約の終了時", "条件": "誓約書"},
+]
 
 BOXES = re.compile("[□☑]")  # printed, but lost in the text of the sources
 
@@ -90,14 +72,32 @@ def create_proposal(page: Page, title: str) -> None:
 
 
 def add_records(page: Page, kind: str, businesses: list[str]) -> None:
-    """From the page 記録票の追加 to the editor of the first sheet, which only its URL opens."""
+    """From the page 記録票の追加 to the first question."""
     page.get_by_label(kind).check()
     for business in businesses:
         page.get_by_label(business).check()
     page.get_by_role("button", name="追加").click()
     page.wait_for_url("**/questions/**")
-    page.goto(re.sub("questions/.*", "edit/", page.url))
-    expect(page.get_by_role("heading", name="印刷プレビュー")).to_be_visible()
+
+
+def choose(page: Page, choices: dict[str, str]) -> None:
+    for question, choice in choices.items():
+        page.get_by_role("group", name=question).get_by_label(choice, exact=True).check()
+
+
+def describe_linkage(page: Page, partner: str, start: str, go_on) -> None:
+    """From the question of a linkage's partner to 回答の確認. `go_on` presses 次へ."""
+    fill(page, {"相手方の名称": partner, "相手方の住所": "見本町1-1", "いつからですか": start})
+    choose(page, {"クラウドサービス": "保存しない"})
+    go_on()
+    page.locator("[name=provided_items]").fill("氏名、住所")
+    page.locator("[name=received_items]").fill("口座の有無")
+    fill(page, {"およそ何人分ですか": "約20,000人"})
+    choose(page, {"要配慮個人情報": "含まない", "特定個人情報": "含まない"})
+    go_on()
+    for choices in CHOICES:
+        choose(page, choices)
+        go_on()
 
 
 def fill(page: Page, texts: dict[str, str]) -> None:
@@ -131,17 +131,6 @@ def mend_purpose(page: Page, text: str) -> None:
     page.wait_for_url(re.compile(r"/proposals/\d+/$"))
 
 
-def file_collection(page: Page, **changes: str) -> None:
-    """The 案件 of 収納課 with its three sheets, to its page; `changes` replace what is typed."""
-    create_proposal(page, COLLECTION_TITLE)
-    add_records(page, "電算結合記録票", list(COLLECTION_SHEETS))
-    page.get_by_label("も同じ内容にする").check()
-    fill(page, COLLECTION | changes)
-    save(page)
-    page.get_by_role("button", name="保存して案件に戻る").click()
-    expect(heading(page)).to_have_text(COLLECTION_TITLE)
-
-
 def task_row(page: Page, text: str) -> Locator:
     """The rows of the home's list with this text. Where only a folded line has it, that line is opened."""
     page.wait_for_load_state()
@@ -173,7 +162,7 @@ def accept_for_the_council(page: Page) -> None:
     """From the file's page through the acceptance: every sheet goes by 諮問, as a ward with an internal meeting may."""
     internal_meeting()
     page.get_by_role("link", name="受理", exact=True).click()
-    choices = page.get_by_role("radio", name=re.compile("^諮問する"))
+    choices = page.get_by_role("radio", name="諮問")
     expect(choices.first).to_be_visible()
     for choice in choices.all():
         choice.check()

@@ -9,6 +9,7 @@ from datetime import date, timedelta
 from io import BytesIO
 
 from django.contrib import admin
+from django.http import QueryDict
 from django.urls import URLPattern, get_resolver, reverse
 from django.utils import timezone
 from PIL import Image
@@ -49,6 +50,7 @@ from records.proposals.services import steps
 from records.proposals.services.drafting import remove_record
 from records.register.services import record_ends
 from records.review.services.inquiries import Participant, answer_inquiry, ask_inquiry
+from records.sheets import buffering
 from records.sheets.kinds import KINDS, LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, PROVISION
 from records.surveys.services import surveying
 from registry.coming import Plan
@@ -134,7 +136,10 @@ EXCUSED = {
     "resume_proposal": "redirects to the first page that has an open question",
     "resume_activity": "redirects to the first page that has an open question",
     "resume_personal_file": "redirects to the first page that has an open question",
-    "autosave_record": "a fragment: the sheet of the editor",
+    "autosave_record": "answers a POST with a sentence",
+    **dict.fromkeys(["edit_activity", "edit_personal_file"], "lead to the sheet; their form is that of 誤記の訂正"),
+    **dict.fromkeys(["return_activity", "return_personal_file", "return_proposal"], "lead to the review"),
+    **dict.fromkeys(["send_back_proposal", "comment_on_proposal"], "lead to the review"),
     "discard_buffer": "answers a POST and leads back to the editor",
     "remove_record": "answers a POST and leads to the file",
     "print_record": "a PDF",
@@ -417,15 +422,14 @@ def activities():
         Page("create_activity", "shuno-tanto"),
         Page("view_activity", "kokai-tanto", [registered.activity_id]),
         Page("activity_history", "kansa", [registered.activity_id]),
-        Page("edit_activity", "shuno-tanto", [draft.pk]),
         *[Page("answer_activity", "shuno-tanto", [draft.pk, slug]) for slug in ("items", "keeping")],
         Page("choose_change", "shuno-tanto"),
         Page("submit_activity", "shuno-tanto", [draft.pk]),
         Page("approve_activity", "shuno-kacho", [awaiting.pk]),
         Page("number_activity", "kokai-tanto", [moved.pk]),
         Page("request_activity_abolition", "shuno-tanto", [registered.pk]),
-        Page("return_activity", "kokai-tanto", [sent.pk]),
         Page("register_activity", "kokai-tanto", [sent.pk]),
+        Page("review_activity", "kokai-tanto", [sent.pk], query="?cell=keeping"),
         Page("withdraw_activity", "shuno-tanto", [draft.pk]),
         Page("revise_activity", "shuno-tanto", [registered.pk]),
         Page("revise_activity", "shuno-tanto", [registered.pk], query="?cell=items"),
@@ -463,14 +467,13 @@ def files():
         Page("correct_file_entry", "kokai-tanto", [out.file_id]),
         Page("remove_file_entry", "kokai-tanto", [out.file_id]),
         Page("correct_entry_days", "kokai-tanto", [out.file_id, out.file.public_entries.get().pk]),
-        Page("edit_personal_file", "shuno-tanto", [draft.pk]),
         Page("answer_personal_file", "shuno-tanto", [draft.pk, "entry"]),
         Page("submit_personal_file", "shuno-tanto", [draft.pk]),
         Page("approve_personal_file", "shuno-kacho", [awaiting_file(collection).pk]),
         Page("link_file_activity", "kokai-tanto", [held.pk]),
         Page("request_file_abolition", "shuno-tanto", [held.pk]),
-        Page("return_personal_file", "kokai-tanto", [sent.pk]),
         Page("register_personal_file", "kokai-tanto", [sent.pk]),
+        Page("review_personal_file", "kokai-tanto", [sent.pk], query="?cell=purpose"),
         Page("withdraw_personal_file", "kokai-tanto", [sent.pk]),
         Page("revise_personal_file", "shuno-tanto", [held.pk]),
         Page("revise_personal_file", "shuno-tanto", [held.pk], query="?cell=items"),
@@ -521,10 +524,12 @@ def plan_changes():
 
 
 def drafts():
-    """A draft and its editors."""
+    """A draft, its sheets and its questions."""
     draft = collection_draft(["軽自動車税に関する業務"])
     of_the_file = ["view_proposal", "edit_proposal", "add_record", "request_approval", "withdraw_proposal"]
     of_the_file += ["proposal_checks"]
+    unsaved = sheet_draft(LINKAGE)
+    buffering.keep(person("shuno-tanto"), unsaved, QueryDict("purpose=見本"), names=["purpose"], at=timezone.now())
     removed = remove_record(sheet_draft(LINKAGE), actor=person("shuno-tanto"))
     return [
         Page("undo_record_removal", "shuno-tanto", [LINKAGE, removed.pk]),
@@ -533,13 +538,16 @@ def drafts():
         Page("find_procedures", "shuno-tanto"),
         *[Page(name, "shuno-tanto", [draft.proposal_id]) for name in of_the_file],
         Page("submit_proposal", "shuno-kacho", [draft.proposal_id]),
-        Page("edit_record", "shuno-tanto", [LINKAGE, draft.pk]),
         Page("answer_cell", "shuno-tanto", [LINKAGE, draft.pk], query="?cell=items"),
         Page("answer_comments", "shuno-tanto", [draft.proposal_id]),
         *[Page("answer_questions", "shuno-tanto", [LINKAGE, draft.pk, slug]) for slug in ("items", "connection")],
         Page("attach_clauses", "shuno-tanto", [LINKAGE, draft.pk]),
-        Page("edit_record", "shien-tanto", [OUT_OF_PURPOSE, use_draft().pk]),
-        *[Page("edit_record", "shuno-tanto", [kind, sheet_draft(kind).pk]) for kind in (OUTSOURCING, PROVISION)],
+        Page("request_approval", "shien-tanto", [use_draft().proposal_id]),
+        *[
+            Page("request_approval", "shuno-tanto", [sheet_draft(kind).proposal_id])
+            for kind in (OUTSOURCING, PROVISION)
+        ],
+        Page("edit_record", "shuno-tanto", [LINKAGE, unsaved.pk]),
     ]
 
 
@@ -574,9 +582,7 @@ def on_the_way():
     use = submitted_use()
     return [
         Page("approve_proposal", "shuno-kacho", [waiting.proposal_id]),
-        Page("send_back_proposal", "shuno-kacho", [waiting.proposal_id]),
-        Page("return_proposal", "kokai-tanto", [sent.proposal_id]),
-        Page("comment_on_proposal", "kokai-tanto", [sent.proposal_id]),
+        Page("review_proposal", "kokai-tanto", [sent.proposal_id], query="?cell=purpose"),
         Page("accept_proposal", "kokai-tanto", [sent.proposal_id]),
         Page("proposal_checks", "kokai-tanto", [sent.proposal_id]),
         Page("home", "chugaku-tanto"),

@@ -7,6 +7,7 @@ from django.db import transaction
 
 from bench.rows import add_sheets
 from organization.models import Department
+from records.filings.links import sheet_url
 from records.proposals.services import drafting
 from records.sheets.kinds import LINKAGE
 from tests.e2e.drafts import person
@@ -62,7 +63,7 @@ def record(ward):
 def test_the_main_pages_keep_their_shape_and_their_time(ward, record):
     page = ward.window("shuno-tanto")
     file = f"/proposals/{record.proposal_id}/"
-    sheet = f"/records/linkage/{record.pk}/edit/"
+    sheet = sheet_url(record)
     found = {}
     for address in ("/", "/proposals/", file, f"{file}history/", sheet, record.get_absolute_url(), "/search/?q=WWWW"):
         assert page.goto(address, timeout=PATIENCE).status == 200

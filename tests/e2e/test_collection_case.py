@@ -5,12 +5,12 @@ from django.utils import timezone
 from playwright.sync_api import expect
 
 from common.wareki import format_date
+from tests.e2e.drafts import FILLED, collection_draft
 from tests.e2e.filing import (
     COLLECTION_SHEETS,
     COLLECTION_TITLE,
     PURPOSE,
     accept_for_the_council,
-    file_collection,
     mend_purpose,
     open_waiting,
     paper,
@@ -30,13 +30,14 @@ def test_from_the_first_page_to_three_decided_papers(ward):
     for page, username in ((clerk, "shuno-tanto"), (head, "shuno-kacho"), (office, "kokai-tanto")):
         sign_in(page, username)
 
-    file_collection(clerk, 電算結合の目的=PURPOSE.replace("および", "及び"))
+    collection_draft(**FILLED | {"purpose": PURPOSE.replace("および", "及び")})
+    open_waiting(clerk, COLLECTION_TITLE)
     take_step(clerk, "承認依頼")
     expect(state(clerk)).to_have_text("課長承認待ち")
     approve(head)
 
     open_waiting(office, COLLECTION_TITLE)
-    take_step(office, "差戻し", texts={"理由": RETURN_REASON})
+    take_step(office, "差戻し", texts={"差戻しの理由": RETURN_REASON})
 
     open_waiting(clerk, COLLECTION_TITLE)
     expect(clerk.get_by_text(RETURN_REASON)).to_be_visible()

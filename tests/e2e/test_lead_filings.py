@@ -41,7 +41,7 @@ def approve_and_register(ward, seen):
     expect(head.page.get_by_role("article", name="業務登録票")).to_contain_text(seen)
     other_tab = ward.window("shuno-kacho")
     other_tab.goto(head.page.url)
-    follow(other_tab.get_by_role("navigation", name="様式").get_by_role("link", name=FILE))
+    follow(other_tab.get_by_role("navigation", name="様式").get_by_role("button", name=FILE))
     expect(other_tab.get_by_role("article", name="単票")).to_contain_text(seen)
     assert axe_findings(head.page) == []
     head.next("承認")
@@ -104,10 +104,9 @@ def test_the_comments_of_a_return_are_answered_on_their_cells(ward, has_scripts)
     department = Department.objects.get(name="収納課", valid_to=None)
     filings.submit(activity_draft(department, name=ACTIVITY), actor=SYSTEM)
     page = take_task(ward.window("kokai-tanto", java_script_enabled=has_scripts)).page
-    follow(page.get_by_role("link", name="差戻し"))
     for label in ("業務の目的", "収集の方法"):
-        page.locator("summary", has_text=label).click()
-        fill(page, {f"{label}へのコメント": "具体的に記載してください。"})
+        follow(page.get_by_role("button", name=re.compile(f"^コメント ?：{label}")))
+        page.locator("[name=comment]").fill("具体的に記載してください。")
     check(page)
     follow(page.get_by_role("button", name="差戻し"))
 

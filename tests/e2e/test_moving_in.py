@@ -259,7 +259,7 @@ def bring_in_the_registers(city, page):
     confirm(page, 3)
     page.get_by_role("link", name="の一覧へ").click()
     press(page, "link", city_files.WORK)
-    assert "見本印刷" in city.paper(page, "様式をPDF出力")
+    assert "見本印刷" in city.paper(page, "PDF出力")
 
     page.goto("/council/members/")
     page.get_by_text("その他の操作").click()
@@ -271,12 +271,10 @@ def bring_in_the_registers(city, page):
 def carry_a_proposal(city, clerk, head, office):
     filing.create_proposal(clerk, PROPOSAL)
     filing.add_records(clerk, "電算結合記録票", [city_files.TAX])
-    partner = {"相手方の名称": "見本情報株式会社", "相手方の住所": "見本町2丁目"}
-    typed = {label: text for label, text in filing.COLLECTION.items() if "保有個人情報" not in label}
-    fill(clerk, typed | partner | {"結合年月日": today(), "個人情報保護管理責任者": "市民税課長"})
-    clerk.get_by_role("textbox", name=re.compile("^提供する")).fill("氏名、住所")
-    filing.save(clerk)
-    press(clerk, "button", "保存して案件に戻る")
+    fill(clerk, {"何のために行いますか": "見本の照会のため"})
+    press(clerk, "button", "次へ")
+    filing.describe_linkage(clerk, "見本情報株式会社", today(), lambda: press(clerk, "button", "次へ"))
+    press(clerk, "link", PROPOSAL)
     proposal = clerk.url
 
     press(clerk, "link", "資料を追加")
@@ -293,7 +291,7 @@ def carry_a_proposal(city, clerk, head, office):
     filing.take_step(head, "承認")
     filing.open_waiting(office, PROPOSAL)
     press(office, "link", "受理")
-    office.get_by_role("radio", name="審議会に報告します").check()
+    office.get_by_role("radio", name="報告").check()
     press(office, "button", "受理")
     assert "見本情報株式会社" in city.paper(office, "様式をPDF出力")
 

@@ -4,15 +4,13 @@ import pytest
 from playwright.sync_api import expect
 
 from tests.e2e import keyboard
-from tests.e2e.drafts import PURPOSE, paper_of_a_change
+from tests.e2e.drafts import paper_of_a_change
 from tests.e2e.filing import (
-    COLLECTION_TITLE,
-    field,
-    file_collection,
-    sign_in,
+    open_waiting,
     state,
     take_step,
 )
+from tests.e2e.test_lead_records import TITLE, file_linkage
 
 
 def test_what_only_a_pointer_can_work_fails_its_flow(ward):
@@ -57,23 +55,9 @@ def test_in_forced_colours_focus_place_changes_and_pictures_are_seen(ward):
 
 
 def test_the_whole_filing_without_scripts(ward):
-    clerk, head = (ward.window(java_script_enabled=False) for _person in range(2))
-    sign_in(clerk, "shuno-tanto")
-    file_collection(clerk)
-    take_step(clerk, "承認依頼")
+    clerk, head = (ward.window(name, java_script_enabled=False) for name in ("shuno-tanto", "shuno-kacho"))
+    file_linkage(ward, clerk).next("承認依頼")
     expect(state(clerk)).to_have_text("課長承認待ち")
-    sign_in(head, "shuno-kacho")
-    head.get_by_role("link", name=COLLECTION_TITLE).first.click()
+    open_waiting(head, TITLE)
     take_step(head, "承認")
     expect(state(head)).to_have_text("提出済")
-
-
-def test_the_sheet_stands_beside_the_fields_without_scripts(ward):
-    page = ward.window("shuno-tanto", java_script_enabled=False)
-    file_collection(page)
-    page.goto(page.get_by_role("link", name="編集", exact=True).first.get_attribute("href") + "../edit/")
-    expect(page.locator('.sheet [data-field="purpose"]')).to_have_text(PURPOSE)
-    field(page, "結合年月日").fill("令和4年2月30日")
-    page.get_by_role("button", name="保存", exact=True).click()
-    expect(page.get_by_role("group", name="入力の誤り")).to_contain_text("令和4年2月30日")
-    expect(page.locator('.sheet [data-field="linked_on"]').first).to_contain_text("令和4年2月30日")

@@ -25,7 +25,7 @@ REASON = "現在委託している軽自動車税事務の窓口業務の一部�
 
 def marked(page, key):
     """The runs that are bold and underlined in a box of the sheet, folded, once there is one."""
-    runs = page.locator(f'.sheet [data-field="{key}"] .chg')
+    runs = page.locator(f'.sheet [data-field="{key}"] .chg, #cell-{key} .chg')
     expect(runs.first).to_be_visible()  # a click does not wait for what it opens
     return fold("".join(runs.all_inner_texts()))
 
@@ -73,10 +73,10 @@ def test_from_the_record_in_force_to_the_decision_of_its_change(ward):
     before.refresh_from_db()
     assert (before.valid_to, after.valid_from, after.consultation_number) == (after.valid_from, after.valid_from, "11")
     office.goto(after.get_absolute_url())
-    expect(office.locator(".sheet .chg")).to_have_count(0)
+    expect(office.locator(".chg")).to_have_count(0)
     office.get_by_role("link", name="変更箇所を表示").click()
     assert marked(office, "work") == fold(MARKED)
-    link = office.get_by_role("link", name="様式をPDF出力").get_attribute("href")
+    link = office.get_by_role("link", name="PDF出力").get_attribute("href")
     address = f"/records/outsourcing/{after.pk}/sheet.pdf"
     assert link.endswith(f"{address}?changes=1")
     changed = office.request.get(link).body()

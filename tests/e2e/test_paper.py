@@ -64,6 +64,17 @@ def test_a_clerk_pastes_from_word_and_the_sheet_the_rows_and_the_print_follow(wa
     assert "資料1" in fold(text_of(printed))
 
 
+def test_what_was_typed_survives_closing_the_window(ward, editor):
+    editor.locator("#id_text_outline").press_sequentially("書きかけ")
+    expect(editor.locator("[data-saved]")).to_contain_text("に一時保存")
+    expect(box(editor, "outline")).to_contain_text("書きかけ")
+    page = ward.window("shuno-tanto")
+    page.goto(editor.url)
+    expect(box(page, "outline")).to_contain_text("書きかけ")
+    page.get_by_role("button", name="一時保存を破棄").click()
+    expect(box(page, "outline")).not_to_contain_text("書きかけ")
+
+
 def test_a_change_of_an_earlier_paper_is_marked_on_screen_and_paper(ward):
     old = Paper.objects.get(layout_code="paper-outsourcing-change")
     page = ward.window("zeimu-tanto")

@@ -3,7 +3,7 @@
 from django.urls import reverse
 from playwright.sync_api import expect
 
-from records.models import EditBuffer
+from records.filings.links import question_url
 from records.sheets.kinds import PROVISION
 from tests.e2e.drafts import sheet_draft
 from tests.e2e.filing import unfolded
@@ -36,10 +36,10 @@ def paste(page, text):
     page.keyboard.press("Control+V")
 
 
-def test_copied_cells_fill_the_rows_are_previewed_and_can_be_taken_back(ward):
+def test_copied_cells_fill_the_rows_and_can_be_taken_back(ward):
     record = sheet_draft(PROVISION)
     page = ward.window("shuno-tanto")
-    page.goto(f"/records/provision/{record.pk}/edit/")
+    page.goto(question_url(record, field="onward_partners"))
     table = page.locator("[data-rows]", has=page.locator('[name="onward_partners.role"]'))
     rows, said = table.locator("[data-row]:visible"), table.get_by_role("status")
 
@@ -52,9 +52,6 @@ def test_copied_cells_fill_the_rows_are_previewed_and_can_be_taken_back(ward):
     expect(table.get_by_role("group", name="4行目")).to_be_visible()
     for words in ("4行を貼り付けました", "3行目の「区別」に、「丙」は入力できません", "右の1列は"):
         expect(said).to_contain_text(words)
-    expect(page.locator("[data-saved]")).to_contain_text("に一時保存")
-    ward.settle()
-    assert EditBuffer.objects.get().data["onward_partners.name"][:4] == [row[1] for row in PASTED]
     record.refresh_from_db()
     assert record.onward_partners == []
 
@@ -66,19 +63,11 @@ def test_copied_cells_fill_the_rows_are_previewed_and_can_be_taken_back(ward):
     page.keyboard.press("Control+Z")
     assert typed() == [EMPTY]
 
-    paste(page, "一社\r\n二社\r\n")
-    expect(said).to_contain_text("2行を貼り付けました")
-    other = page.locator("[data-rows]", has=page.locator('[name^="ground_documents."]'))
-    unfolded(other.locator("input").first).focus()
-    paste(page, "通知\r\n協定\r\n")
-    expect(other.get_by_role("status")).to_contain_text("2行を貼り付けました")
-    expect(said).to_be_empty()  # its button would undo the paste of the other table
-
 
 def test_a_text_takes_a_copied_cell_once_without_quotes(ward):
     record = sheet_draft(PROVISION, purpose="")
     page = ward.window("shuno-tanto")
-    page.goto(f"/records/provision/{record.pk}/edit/")
+    page.goto(question_url(record, field="purpose"))
     page.locator('[name="purpose"]').focus()
     paste(page, '"見守りの\nため"\r\n')
     expect(page.locator('[name="purpose"]')).to_have_value("見守りの\nため")

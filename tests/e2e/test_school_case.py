@@ -1,7 +1,6 @@
 """学校教育支援センター uses the schools' information by 報告: the schools confirm, it is in force, then reported."""
 
 import datetime
-import re
 
 import pytest
 from django.utils import timezone
@@ -9,21 +8,16 @@ from playwright.sync_api import expect
 
 from common.wareki import format_date
 from records.models import OutOfPurposeUseVersion
+from tests.e2e.drafts import filled_use
 from tests.e2e.filing import (
     BOXES,
-    SCHOOL,
     SCHOOL_TITLE,
-    add_records,
-    create_proposal,
-    fill,
     open_waiting,
     paper,
     printed,
-    save,
     sign_in,
     state,
     take_step,
-    unfolded,
 )
 
 pytestmark = pytest.mark.sweep
@@ -52,8 +46,7 @@ def test_from_the_draft_to_the_reported_paper(ward):
     ):
         sign_in(page, username)
 
-    file_school(clerk)
-    clerk.wait_for_url(re.compile(r"/proposals/\d+/$"))
+    clerk.goto(filled_use().proposal.get_absolute_url())
     schools.goto(clerk.url)
     expect(schools.get_by_role("heading", level=1)).to_contain_text("見つかりません")
     take_step(clerk, "承認依頼")
@@ -95,19 +88,6 @@ def test_the_list_of_uses_shows_it_on_a_day_of_its_period(ward):
         page.get_by_label("基準日").fill(day)
         page.get_by_role("button", name="絞り込む").click()
         expect(page.get_by_role("link", name=BUSINESS)).to_have_count(1)
-
-
-def file_school(page):
-    """The 案件 with its 目的外利用記録票, to its page."""
-    create_proposal(page, SCHOOL_TITLE)
-    add_records(page, "目的外利用記録票", [BUSINESS])
-    fill(page, SCHOOL)
-    page.get_by_label("提供する課").select_option(label="教育振興部 区立中学校")
-    page.get_by_label("戸籍等事項").check()
-    page.get_by_label("審議会事前一括承認基準").check()
-    unfolded(page.get_by_label("類型")).select_option(index=1)
-    save(page)
-    page.get_by_role("button", name="保存して案件に戻る").click()
 
 
 def filed_use(ward):

@@ -3,6 +3,7 @@
 import pytest
 from playwright.sync_api import expect
 
+from records.filings.links import question_url
 from records.models import LinkageVersion, Paper, Proposal
 from tests.e2e.drafts import FILLED, collection_draft
 from tests.e2e.filing import COLLECTION_TITLE, field, unfolded
@@ -36,10 +37,10 @@ def expect_refusal(page, label, message):
 
 @pytest.fixture
 def editor(ward):
-    """The clerk's editor of a filled sheet of 収納課."""
+    """The cell of the number, on a filled sheet of 収納課."""
     draft = collection_draft([BUSINESS], **FILLED)
     page = ward.window("shuno-tanto")
-    page.goto(f"/records/linkage/{draft.pk}/edit/")
+    page.goto(question_url(draft, field="activity_number"))
     return page
 
 

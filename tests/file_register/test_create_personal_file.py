@@ -73,7 +73,7 @@ def test_page_leads_to_the_draft_where_the_rest_is_filled_in(ward):
     version = PersonalFile.objects.get().versions.get()
     assert answer["Location"] == reverse("edit_personal_file", args=[version.pk])
     assert [row.number for row in version.activities] == ["1309-14"]
-    assert client.get(answer["Location"]).status_code == 200
+    assert client.get(answer["Location"])["Location"] == reverse("submit_personal_file", args=[version.pk])
 
 
 def test_page_sent_twice_makes_one_file(ward):

@@ -4,7 +4,6 @@ import pytest
 from django.urls import reverse
 
 from file_register.services import edit_personal_file
-from file_register.services.drafting import EDITABLE
 from history.errors import StaleEdit
 from history.writing import SYSTEM
 from organization.rules import NotPermitted
@@ -77,14 +76,6 @@ def test_of_an_old_copy_is_refused(ward):
         call(old, clerk)
 
 
-def test_page_shows_every_item_once_and_the_sheet_beside_it(opened):
-    version, client = opened
-    answer = client.get(url(version))
-    shown = [field.name for _, fields in answer.context["form"].sections() for field in fields]
-    assert sorted(shown) == sorted([*EDITABLE, "activities"])
-    assert 'data-sheet="file-entry"' in answer.content.decode()
-
-
 def test_page_saves_every_item(opened):
     version, client = opened
     typed = {"has_sensitive": "True", "kind": "manual", "invites_proposals": "on", "anonymised_summary": "概要"}
@@ -133,8 +124,8 @@ def test_page_shows_both_versions_of_a_stale_edit_and_loses_neither(opened, ward
 
 def test_page_is_missing_for_who_may_not_see_it(ward):
     for who, status, code in [
-        ("担当", "draft", 200),
-        ("情報公開課", "draft", 200),
+        ("担当", "draft", 303),
+        ("情報公開課", "draft", 303),
         ("担当", "registered", 403),
         ("他課の担当", "draft", 404),
         ("他課の担当", "registered", 403),

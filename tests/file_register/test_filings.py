@@ -22,11 +22,13 @@ from registry import services as activities
 from registry.numbering import next_number
 from registry.procedure import filings
 from tests.dispatches.desk import browser
+from tests.editors import with_unsaved_input
 from tests.file_register.factories import VALUES, counted, published, registered_file, submitted_file, token
 from tests.home.dashboards import groups, tasks
 from tests.organization.factories import DepartmentFactory, person
 from tests.organization.one_officer import choose_one_officer
 from tests.organization.test_one_officer import typed_into
+from tests.registry.custom_fields.factories import served
 from tests.registry.factories import activity_draft, registered_activity
 from tests.writes import refused
 
@@ -156,8 +158,8 @@ def test_the_only_officer_completes_it_in_one_call_with_a_decision_on_paper(w):
 def test_the_editor_of_a_file_takes_the_name_of_its_own_departments_unregistered_activity(w):
     clerk, url = browser(w.clerk), reverse("edit_personal_file", args=[w.file.pk])
     other, foreign = activity_draft(w.activity.department, name="別の業務"), activity_draft(name="他課の業務")
-    typed = typed_into(clerk, url)
-    assert typed["activities"].strip() == w.activity.name
+    typed = served(with_unsaved_input(clerk, url))
+    assert typed["activities"][0].strip() == w.activity.name
     assert "登録されていません" in clerk.post(url, typed | {"activities": foreign.name}).text
     assert "1件のみ" in clerk.post(url, typed | {"activities": f"{other.name}\n{w.activity.name}"}).text
     clerk.post(url, typed | {"activities": other.name})
@@ -217,7 +219,7 @@ def test_a_file_without_an_activity_is_the_offices_task_while_that_register_is_o
     browser(w.office).post(task.step_url, {"activity": activity.activity_id})
     assert (has_files(activity, file.valid_from), tasks(w.office, "unlinked_files")) == (True, [])
     url = reverse("register_personal_file", args=[submitted_file().pk])
-    assert "利用する業務が未入力です" in browser(w.office).get(url).text
+    assert "利用する業務が選択されていません" in browser(w.office).get(url).text
     registered_file()
     choose_modules(used=["files"], actor=SYSTEM)
     assert tasks(User.objects.get(pk=w.office.pk), "unlinked_files") == []

@@ -84,7 +84,7 @@ def test_the_file_is_drafted_from_the_answers_and_goes_with_its_activity(clerk):
     page = answer(clerk, PURPOSE, ITEMS, KEEPING)
     assert page.context["decision"].outcome == "required"
     page = send(clerk, page, **ENTRY, recipients="国保連合会")
-    assert (page.context["doubts"], len(page.context["filing"])) == ([], 2)
+    assert (page.context["filing"].findings, len(page.context["parts"])) == ([], 2)
     send(clerk, page)
     activity, file = ActivityVersion.objects.get(), PersonalFileVersion.objects.get()
     assert (activity.status, file.status, file.activities) == ("submitted", "submitted", [activity.activity])
@@ -108,7 +108,7 @@ def test_an_answer_that_is_changed_reaches_the_drafted_file_unless_that_says_oth
     assert (file.scope, file.items, file.kind, file.file.counts.get().text) == ("受給者", "氏名", "manual", "900人")
     assert page.context["decision"].outcome == "not_required"
     page = send(clerk, open_page(clerk, "answer_activity", activity, "keeping"), keeping="none")
-    assert (PersonalFileVersion.objects.get().status, page.context["doubts"]) == ("withdrawn", [])
+    assert (PersonalFileVersion.objects.get().status, page.context["filing"].findings) == ("withdrawn", [])
 
 
 def test_the_kinds_are_proposed_from_the_items_and_can_be_changed(clerk):
@@ -170,9 +170,9 @@ def test_a_file_alone_takes_what_its_activity_says(clerk, department):
     page = clerk.get(reverse("create_personal_file"))
     page = send(clerk, page, activity=activity.pk, name="相談台帳", keeping="computer", persons="800人")
     page = send(clerk, page, **ENTRY)
-    (part,) = page.context["filing"]
-    assert (part["version"].scope, part["version"].activities) == (VALUES["subjects"], [activity.activity])
-    assert part["decision"].outcome == "not_required"
+    ((file, decision),) = page.context["decisions"]
+    assert (file.scope, file.activities) == (VALUES["subjects"], [activity.activity])
+    assert decision.outcome == "not_required"
 
 
 @pytest.fixture
@@ -189,12 +189,12 @@ def test_a_change_is_carried_between_an_activity_and_its_files_but_to_no_sibling
     page = send(
         clerk, change(clerk, registered[at], "items"), items="氏名、電話番号", reason="項目の追加", **CATEGORIES
     )
-    parts = page.context["filing"]
-    assert [one["version"].replaces for one in parts] == list(registered[:count])
-    assert [[one.after for one in part["differences"]] for part in parts] == [["氏名、電話番号"]] * count
+    parts, sheets = page.context["parts"], page.context["filing"].sheets
+    assert [part.replaces for part in parts] == list(registered[:count])
+    assert [[line.text for line in sheet.changed_lines] for sheet in sheets] == [["氏名、電話番号"]] * count
     assert "電話番号" not in open_page(clerk, "count_personal_file", registered[1].file).text
     send(clerk, page)
-    filings.register(parts[0]["version"], on=timezone.localdate(), actor=SYSTEM)
+    filings.register(parts[0], on=timezone.localdate(), actor=SYSTEM)
     in_force = PersonalFileVersion.objects.as_of(timezone.localdate()).order_by("file")
     assert [one.items for one in in_force] == ["氏名、電話番号"] * (count - 1) + [
         file.items for file in registered[count:]
@@ -207,7 +207,7 @@ def test_a_follower_that_does_not_travel_with_the_change_is_named_as_still_to_be
     page = change(clerk, first, "items")
     offered = [key for key, _ in page.context["form"].fields["followers"].choices]
     page = send(clerk, page, items="氏名、電話番号", reason="項目の追加", **CATEGORIES, followers=offered)
-    assert len(page.context["filing"]) == 1
+    assert len(page.context["parts"]) == 1
     assert "個人情報ファイル「乙」の変更は、別の手続です。" in page.text
 
 
@@ -215,7 +215,7 @@ def test_a_file_that_is_unticked_stays_as_it_is(clerk, registered):
     page = change(clerk, registered[0], "items")
     second = page.context["form"].fields["followers"].choices[1][0]
     page = send(clerk, page, items="氏名、電話番号", reason="項目の追加", **CATEGORIES, followers=[second])
-    assert [one["version"].name for one in page.context["filing"][1:]] == ["乙"]
+    assert [part.name for part in page.context["parts"][1:]] == ["乙"]
 
 
 def test_a_count_alone_needs_no_change(clerk, registered):
@@ -230,13 +230,14 @@ def test_a_count_that_changes_with_the_activity_waits_for_its_registration(clerk
     file = registered_file(department, activities=[activity.activity])
     count_personal_file(file.file, counted_on=today, text="12,000人", actor=SYSTEM)
     page = send(clerk, change(clerk, (activity, file)[at], "persons"), persons="800人", reason="縮小")
-    lead, part = page.context["filing"]
-    assert [(one.before, one.after) for one in part["differences"]] == [("12,000人", "800人")]
-    assert part["decision"].outcome == "not_required"
-    send(clerk, open_page(clerk, "answer_personal_file", part["version"], "file"))
-    landed = send(clerk, open_page(clerk, "submit_activity", lead["version"]))
-    assert (landed.context["page"].companions, file.file.counts.get().text) == ([part["version"]], "12,000人")
-    filings.register(lead["version"], on=today, actor=SYSTEM)
+    lead, part = page.context["parts"]
+    (count,) = page.context["filing"].sheets[1].changed_lines
+    assert (count.earlier, count.text) == ([("変更前", "12,000人")], "800人")
+    assert page.context["decisions"][0][1].outcome == "not_required"
+    send(clerk, open_page(clerk, "answer_personal_file", part, "file"))
+    landed = send(clerk, open_page(clerk, "submit_activity", lead))
+    assert (landed.context["page"].companions, file.file.counts.get().text) == ([part], "12,000人")
+    filings.register(lead, on=today, actor=SYSTEM)
     assert file.file.counts.get().text == "800人"
 
 

@@ -164,4 +164,4 @@ def test_what_came_in_from_the_paper_register_is_marked_in_the_list_its_file_and
     assert sorted(row.cells[-1] for row in table.rows) == ["有効", "有効 移行"]
     seed_layouts(SYSTEM)
     page = client.get(reverse("view_personalfile", args=[life.newest.file_id])).content.decode()
-    assert page.count(mark) == 2  # the heading and the version
+    assert page.count(mark) == 1

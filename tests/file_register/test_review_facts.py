@@ -37,8 +37,9 @@ def read(client, url):
 
 
 def facts(page):
-    (panel,) = page.xpath("//*[@aria-labelledby='h-submission']")
-    return {one.text_content(): one.getnext().text_content().strip() for one in panel.xpath(".//dt")}
+    labels = page.xpath("//*[@class='signature']/span")
+    signed = {label.text: label.tail.strip() for label in labels}
+    return signed | {one.text_content(): one.getnext().text_content().strip() for one in page.xpath("//main//dt")}
 
 
 def scheduled(client, url):
@@ -66,7 +67,7 @@ def test_the_page_of_registration_has_the_reason_the_approval_and_the_words(offi
     said = facts(page)
     assert (said["変更の理由"], str(clerk) in said["提出者"]) == ("連絡先を追加するため", True)
     assert str(head) in said["課長の承認"]
-    assert (page.xpath("//td/del/text()"), page.xpath("//td/b[@class='chg']/text()")) == (["本籍"], ["電話番号"])
+    assert (page.xpath("//td//del/text()"), page.xpath("//td//b[@class='chg']/text()")) == (["本籍"], ["電話番号"])
     filings.submit(filings.send_back(draft, reason="確認のため", actor=person(Role.OFFICE)), actor=clerk)
     assert facts(read(office, url))["課長の承認"].startswith("なし")
 

@@ -1,6 +1,5 @@
 """An activity and a file are checked, corrected and changed on their sheets."""
 
-from dataclasses import replace
 from datetime import timedelta
 
 import pytest
@@ -8,15 +7,27 @@ from django.urls import reverse
 from django.utils import timezone
 from lxml import html
 
-from file_register.interview.cells import AnswerSheet, tab_of
+from file_register.interview.cells import AnswerSheet, placed_comments, tab_of
 from file_register.interview.steps import QUESTIONS, kind_of, url_for
 from file_register.kinds import EXCLUSIONS
+from file_register.models import PersonalFileVersion
 from history.writing import SYSTEM
 from organization.models import Role
 from registry import links
+from registry.models import ActivityVersion
 from registry.procedure import filings
 from tests.file_register.factories import file_draft, registered_file
-from tests.file_register.test_interview import CATEGORIES, change, followed, send
+from tests.file_register.test_interview import (
+    CATEGORIES,
+    ENTRY,
+    ITEMS,
+    KEEPING,
+    PURPOSE,
+    answer,
+    change,
+    followed,
+    send,
+)
 from tests.organization.factories import person
 from tests.registry.custom_fields.factories import browser, custom_field
 from tests.registry.factories import activity_draft, registered_activity
@@ -79,7 +90,7 @@ def element(page, key):
 
 def main_button(page):
     (button,) = html.fromstring(page.text).find_class("btn-p")
-    return button.text_content()
+    return button.text_content().strip()
 
 
 def returned(office, version, **comments):
@@ -130,16 +141,16 @@ def test_each_cell_leads_to_its_question_and_back(clerk, department, own_fields,
 @DRAFTS
 def test_each_comment_is_answered_from_its_cell(clerk, office, department, own_fields, make):
     version = filings.submit(make(department, has_sensitive=False), actor=SYSTEM)
-    form = office.get(url_for("return", version))
-    names = html.fromstring(form.text).xpath("//table//textarea/@name")
+    keys = html.fromstring(office.get(url_for("register", version)).text).xpath("//td[last()]/button/@value")
+    names = [f"comment-{tab_of(version)}-{key}" for key in keys]
     assert len(names) > 14
-    send(office, form, **dict.fromkeys(names, "見直してください。"))
+    office.post(url_for("return", version), dict.fromkeys(names, "見直してください。"))
     sheet = clerk.get(url_for("submit", version))
     assert main_button(sheet) == f"コメントに対応（残り{len(names)}件）"
     with rolled_back():
         page = send(clerk, clerk.get(url_for("edit_cell_of", version, "purpose")), **another_answer("purpose"))
         assert "対応済" in element(page, "purpose").text_content()
-    lines = {line.key: line for line in sheet.context["shown"].lines}
+    lines = {line.key: line for line in sheet.context["filing"].shown.lines}
     for key in (name.rpartition("-")[2] for name in names):
         cell = element(sheet, key)
         assert "見直してください。" in cell.text_content()
@@ -149,9 +160,9 @@ def test_each_comment_is_answered_from_its_cell(clerk, office, department, own_f
                 saved = clerk.post(inline[0].action, dict(inline[0].fields) | another_answer(key))
                 assert saved["Location"].endswith(f"#cell-{key}")
                 edited = type(version).objects.get(pk=version.pk)
-                assert not replace(lines[key], version=edited).is_open
+                assert [placed.is_open for placed in placed_comments(edited) if placed.field == key] == [False]
         else:  # test_each_cell_leads_to_its_question_and_back takes this link
-            assert cell.xpath(".//a/@href")[0] == lines[key].question_url
+            assert cell.xpath(".//a/@href")[0] == lines[key].url
         assert clerk.post(reply.action, {"reply": "規則のとおりです。"})["Location"].endswith(f"#cell-{key}")
     assert main_button(clerk.get(url_for("submit", version))) == "提出"
     filings.submit(version, actor=SYSTEM)
@@ -173,14 +184,20 @@ def test_a_comment_stays_open_until_it_is_answered_but_holds_no_released_post_ba
     assert draft.status == "submitted"
 
 
-def test_the_head_returns_from_the_sheet_which_offers_no_change(department):
-    version = filings.submit(activity_draft(department), actor=SYSTEM, to="awaiting_head")
-    head = browser(person(Role.HEAD, department))
-    page = head.get(url_for("approve", version))
-    assert (main_button(page), element(page, "purpose").xpath(".//a")) == ("承認", [])
-    head.post(html.fromstring(page.text).xpath("//form[.//@name='reason']/@action")[0], {"reason": "再確認"})
-    version.refresh_from_db()
-    assert (version.status, version.return_reason) == ("draft", "再確認")
+def test_a_mend_of_a_returned_file_reaches_its_activity_or_is_pointed_out_there(clerk, office):
+    send(clerk, send(clerk, answer(clerk, PURPOSE, ITEMS, KEEPING), **ENTRY))
+    activity, file = ActivityVersion.objects.get(), PersonalFileVersion.objects.get()
+    typed = {f"comment-{tab_of(file)}-{key}": "確認してください。" for key in ("persons", "collection_method", "twin")}
+    office.post(url_for("return", activity), typed)
+    send(clerk, clerk.get(url_for("edit_cell_of", file, "persons")), persons="2,400人")
+    send(clerk, clerk.get(url_for("edit_cell_of", file, "collection_method")), collection_method="学校から収集")
+    send(clerk, clerk.get(url_for("edit_cell_of", file, "twin")), keeping="computer")
+    filings.submit(activity, actor=SYSTEM)
+    filing = office.get(url_for("register", file)).context["filing"]
+    assert ActivityVersion.objects.get().persons == "2,400人"
+    spots = [(spot.tab, spot.field) for finding in filing.findings for spot in finding.spots]
+    assert spots == [(tab_of(activity), "collected_from")]
+    assert [filing.sheets[1].line_named(key).earlier for key in ("kind", "twin")] == [[], [("差戻し時", "有")]]
 
 
 def test_other_items_of_an_imported_entry_ask_about_both_categories_afresh(clerk, office, department):
@@ -194,11 +211,11 @@ def test_other_items_of_an_imported_entry_ask_about_both_categories_afresh(clerk
         refused = send(clerk, page, items="氏名、個人番号", reason="追加")
     assert set(refused.context["form"].errors) == set(CATEGORIES)
     page = send(clerk, refused, has_sensitive="True", has_my_number="True")
-    parts = [sheet.version for sheet in page.context["sheets"]]
+    parts = page.context["parts"]
     assert [(part.has_sensitive, part.has_my_number) for part in parts] == [(True, True)] * 2
     assert main_button(page) == "未回答の欄を入力（残り1件）"
-    send(clerk, send(clerk, clerk.get(page.context["missing"][0].question_url), request_office="総務課"))
-    assert "特定個人情報：含む" in office.get(url_for("register", parts[0])).text
+    send(clerk, send(clerk, clerk.get(page.context["missing"][0]), request_office="総務課"))
+    assert "含む" in element(office.get(url_for("register", parts[0])), "my_number").text_content()
 
 
 def test_a_further_cell_of_a_change_reaches_the_activity_unless_that_is_unticked(clerk, department):

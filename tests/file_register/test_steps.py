@@ -66,6 +66,8 @@ def test_page_asks_its_people_and_is_forbidden_or_missing_for_everybody_else(war
         for action, step in STEPS.items():
             version = ward.versions[step.states[0]]
             answer = client.get(reverse(action, args=[version.pk]))
+            if action.startswith("return_") and who in step.people:  # 差戻し is on the review's page
+                answer = client.get(answer["Location"])
             if who in step.people:
                 assert (answer.status_code, version.name in answer.text) == (200, True), (action, who)
             else:

@@ -133,7 +133,7 @@ def test_staff_read_what_the_public_register_leaves_out(ward):
             ("記録情報の経常的提供先（掲載しない）", "庁内の提供先"),
         ]
         assert "庁内の提供先" in answer.content.decode()
-        assert "庁内の提供先" not in answer.context["page"].fragment
+        assert "庁内の提供先" not in "".join(line.text for line in answer.context["entry"].lines)
 
 
 def test_says_nothing_of_items_left_out_where_none_is(ward):

@@ -31,7 +31,6 @@ from tests.load.work import Work, never_done
 
 ARRIVING = 0.2  # of the time: everybody has come by then
 FINISHING = 60  # seconds in which they may finish what they are typing
-TYPED = 6  # pauses in typing before 保存; after each the page saves what stands there and shows the sheet
 LISTS = {
     "/activities/": "業務登録",
     "/proposals/": "案件",
@@ -54,7 +53,7 @@ class Official(FastHttpUser):
     """職員: signed in all the time, doing one thing after another."""
 
     wait_time = between(10, 40)
-    typing = (2, 6)  # seconds between autosaves
+    typing = (12, 36)  # seconds for one cell
     prints = 0.2  # of the pages that offer it
 
     def __init__(self, environment: Environment) -> None:
@@ -112,21 +111,16 @@ class Official(FastHttpUser):
 
     @task(3)
     def write(self) -> None:
-        """記録票の編集: of the own draft, which is begun when there is none; nothing for who may only read."""
+        """A cell of the own draft, which is begun when there is none; nothing for who may only read."""
         if not self.starts:
             raise RescheduleTask
         if not self.draft:
             self.begin_a_draft()
             self.wait()
         form = self.open_draft()
-        typed = ""
-        for _ in range(TYPED):
-            gevent.sleep(random.uniform(*self.typing))
-            typed += f"{random.choice(WORDS)}の事務で{random.randint(2, 9999)}人に使う。"
-            form.fields["purpose"] = typed
-            saved = self.client.post(form.get("data-autosave-url"), form.form_values(), name="入力中の保存と下見")
-            self.page_of(saved)
-        self.send("保存", form)
+        gevent.sleep(random.uniform(*self.typing))
+        typed = f"{random.choice(WORDS)}の事務で{random.randint(2, 9999)}人に使う。"
+        self.send("欄の保存", form, purpose=typed)
         self.saved = typed
         self.open_draft()
         done[Work.EDIT] += 1
@@ -160,7 +154,7 @@ class Official(FastHttpUser):
             done[Work.ASK] += 1
 
     def begin_a_draft(self) -> None:
-        """From the home's tile through the interview to 回答の確認, and on to the editor of its sheet."""
+        """From the home's tile through the interview to 回答の確認, and on to a cell of its sheet."""
         page = self.open("質問の画面", self.starts[0])
         for _ in range(MOST_QUESTION_PAGES):
             if not (forms := page.xpath("//form[@id='questions']")):
@@ -171,12 +165,12 @@ class Official(FastHttpUser):
         done[Work.INTERVIEW] += 1
         proposal = self.open("ページ：案件", urljoin(page.base_url, ".."))
         sheet = proposal.xpath("//main//a[contains(@href, '/records/') and contains(@href, '/draft/')]/@href")[0]
-        self.draft = urljoin(sheet, "../edit/")
-        self.saved = form_with("purpose", self.open("編集画面", self.draft)).fields["purpose"]
+        self.draft = urljoin(sheet, "../cell/?cell=purpose")
+        self.saved = form_with("purpose", self.open("欄の変更", self.draft)).fields["purpose"]
 
     def open_draft(self) -> Any:
-        """The editor's form. Raises AssertionError when what was saved last does not stand there."""
-        form = form_with("purpose", self.open("編集画面", self.draft))
+        """The cell's form. Raises AssertionError when what was saved last does not stand there."""
+        form = form_with("purpose", self.open("欄の変更", self.draft))
         assert form.fields["purpose"] == self.saved, "保存した内容がありません"
         return form
 

@@ -9,6 +9,7 @@ from records.models import Linkage
 from records.proposals.presenting import sheet_fragment
 from records.proposals.services.drafting import AlreadyRemoved, add_records, create_proposal, edit_record, remove_record
 from records.sheets.kinds import KINDS, LINKAGE, OUT_OF_PURPOSE
+from tests.editors import record_values
 from tests.organization.factories import person
 from tests.records.factories import LINKAGE_VALUES, VALUES, draft, ensure_criteria, section, token
 from tests.registry.factories import registered_activity
@@ -99,8 +100,7 @@ class TestAnEmptyDraft:
         values = VALUES[kind.code] | ({"providing_department": section("区立中学校")} if kind is OUT_OF_PURPOSE else {})
         typed = {name: getattr(value, "pk", value) for name, value in values.items() if value is not None}
         typed |= {"lock": 0, "activity_name": BUSINESSES[0], "same_for_all": "on"}
-        form = client.get(added.headers["Location"]).context["form"]
-        typed["sibling_locks"] = form["sibling_locks"].value()
+        typed["sibling_locks"] = record_values(first)["sibling_locks"]
         saved = client.post(added.headers["Location"], typed)
         assert saved.status_code == 303, saved.content.decode()
         sheets = [sheet_fragment(record) for record in proposal.records()]

@@ -155,7 +155,7 @@ def test_the_steps_show_them_too(client):
     steps.request_approval(proposal, actor=SYSTEM)
     shows_them(Role.HEAD, "approve_proposal")
     steps.approve_proposal(proposal, actor=SYSTEM, on=SUBMITTED_ON)
-    shows_them(Role.OFFICE, "accept_proposal", "return_proposal")
+    shows_them(Role.OFFICE, "accept_proposal")
 
 
 def test_a_withdrawal_shows_none(client, paper):

@@ -1,4 +1,4 @@
-"""コメント: from the reviewer's word on a field over the reason and the department's answer into the next review."""
+"""コメント: what only a proposal has of it, and its released POSTs. test_reviews.py has what all registers share."""
 
 import pytest
 from django.test import Client
@@ -16,11 +16,11 @@ from records.review.commenting import parts_of, places_of
 from records.review.services import comments
 from records.sheets.kinds import LINKAGE, OUT_OF_PURPOSE, OUTSOURCING
 from records.states import Status
+from tests.editors import record_values
 from tests.organization.factories import person
 from tests.records.cast import REASON, everybody
 from tests.records.factories import (
     add_sheet,
-    change_of,
     decided,
     draft,
     in_each_state,
@@ -59,53 +59,20 @@ def typed_of(form):
 class TestOnASubmittedFile:
     _rows, file = shared(submitted, scope="class")
 
-    def test_a_comment_goes_from_the_reviewer_over_the_reason_and_the_editor_into_the_next_review(self, file):
+    def test_released_posts_comment_return_and_tick(self, file):
         office, clerk = signed_in(person(Role.OFFICE)), signed_in(person(Role.CLERK, file.department))
         address = reverse("comment_on_proposal", args=[file.pk])
-        assert address in office.get(reverse("view_proposal", args=[file.pk])).text
-        sent = office.post(
-            address, typed_of(office.get(address).context["form"]) | {"purpose": WORDS, "then": "return"}
-        )
-        assert sent.headers["Location"] == reverse("return_proposal", args=[file.pk])
+        assert office.get(address)["Location"].startswith(reverse("accept_proposal", args=[file.pk]))
+        sent = office.post(address, {"purpose": WORDS, "then": "return"})
+        assert sent["Location"] == reverse("return_proposal", args=[file.pk])
         for page in ("view_proposal", "proposal_history"):
             assert WORDS not in clerk.get(reverse(page, args=[file.pk])).text
+        office.post(sent["Location"], {"version": file_version(file), "reason": "急ぎます。"})
 
-        form = office.get(sent.headers["Location"]).context["form"]
-        sheet = "電算結合記録票「特別区民税・都民税に関する業務」"
-        assert form["reason"].value() == f"{sheet}\n・電算結合の目的：{WORDS}"
-        office.post(sent.headers["Location"], typed_of(form) | {"reason": f"{form['reason'].value()}\n急ぎます。"})
-
-        editor = reverse("edit_record", args=[LINKAGE, the_record(file).pk])
-        form = clerk.get(editor).context["form"]
-        names = list(form.fields)
-        answer = names[names.index("purpose") + 1]
-        assert form.fields[answer].comment.text == WORDS
-        new = {"purpose": "滞納者の預金調査をオンラインで照会する。", answer: "on"}
-        autosave = reverse("autosave_record", args=[LINKAGE, the_record(file).pk])
-        assert clerk.post(autosave, typed_of(form) | new).status_code == 200
-        form = clerk.get(editor).context["form"]
-        assert form[answer].value()
-        assert clerk.post(editor, typed_of(form)).status_code == 303
-
-        steps.request_approval(file, actor=SYSTEM)
-        steps.approve_proposal(file, actor=SYSTEM)
-        assert "対応済" in office.get(reverse("accept_proposal", args=[file.pk])).text
-        shown = office.get(address).text
-        assert "対応済" in shown
-        assert '<b class="chg">滞納者</b>' in shown or '<b class="chg">滞納者の' in shown
-
-    def test_a_comment_whose_field_was_mended_says_so_though_the_department_has_not_ticked_it(self, file):
-        office = person(Role.OFFICE)
-        for field in ("purpose", "responsible"):
-            comment(file, office, field=field)
-        steps.return_proposal(file, reason=REASON, actor=office)
         record = the_record(file)
-        drafting.edit_record(record, values={"purpose": "滞納者の預金調査"}, lock=record.lock, actor=SYSTEM)
-        steps.request_approval(file, actor=SYSTEM)
-        steps.approve_proposal(file, actor=SYSTEM)
-        page = signed_in(office).get(reverse("accept_proposal", args=[file.pk]))
-        assert [one.field for one in page.context["heeded"]] == ["purpose"]
-        assert (page.text.count("未対応"), page.text.count("修正あり")) == (2, 1)
+        typed = record_values(record) | {f"answer_{ReviewComment.objects.get().pk}": "on"}
+        assert clerk.post(reverse("edit_record", args=[LINKAGE, record.pk]), typed).status_code == 303
+        assert ReviewComment.objects.get().state == "done"
 
     def test_comments_on_an_accepted_file_are_kept_for_whoever_sees_its_history_and_ask_for_nothing(self, file):
         office = person(Role.OFFICE)
@@ -148,10 +115,10 @@ class TestOnASubmittedFile:
         steps.return_proposal(file, reason=REASON, actor=office)
         client, record = signed_in(person(Role.CLERK, file.department)), the_record(file)
         address = reverse("edit_record", args=[LINKAGE, record.pk])
-        form = client.get(address).context["form"]
+        typed = record_values(record)
         drafting.edit_record(record, values={"purpose": "ほかの人の目的"}, lock=record.lock, actor=SYSTEM)
         answer = f"answer_{ReviewComment.objects.get().pk}"
-        assert client.post(address, typed_of(form) | {answer: "on"}).status_code == 422
+        assert client.post(address, typed | {answer: "on"}).status_code == 422
         assert ReviewComment.objects.get().state == "open"
 
 
@@ -161,7 +128,8 @@ def test_only_those_who_review_the_file_comment_on_it():
 
     def check(file):
         for who, user in people.items():
-            assert rules.may_on(user, "comment_on_proposal", file) == (may.get(who) == file.status), who
+            for action in ("comment_on_proposal", "review_proposal"):
+                assert rules.may_on(user, action, file) == (may.get(who) == file.status), who
 
     in_each_state(proposal, check)
 
@@ -171,8 +139,7 @@ def test_while_a_file_is_looked_through_colleagues_read_the_comments_and_the_dep
     comment(file, person(Role.OFFICE))
     colleague = person(Role.OFFICE)
     address = reverse("comment_on_proposal", args=[file.pk])
-    assert WORDS in signed_in(colleague).get(address).text
-    assert WORDS in signed_in(colleague).get(reverse("return_proposal", args=[file.pk])).text
+    assert WORDS in signed_in(colleague).get(reverse("accept_proposal", args=[file.pk])).text
     others = [person(Role.CLERK, file.department), person(Role.HEAD, file.department)]
     others += [person(Role.HEAD, provider_of(file)), person(Role.AUDITOR), person(Role.IT)]
     for user in others:
@@ -225,36 +192,13 @@ class TestOnWhatFollowsADecision:
         assert client.post(address, typed_of(form) | {answer: "on"}).status_code == 303
         assert ReviewComment.objects.get().state == "done"
 
-    @pytest.mark.parametrize(
-        ("role", "review", "back"),
-        [(Role.HEAD, "approve_proposal", "send_back_proposal"), (Role.OFFICE, "accept_proposal", "return_proposal")],
-    )
-    def test_one_button_of_the_first_page_opens_comparison_comments_checks_and_both_ways_on(
-        self, role, review, back, record
-    ):
-        change = change_of(record, changed_on="R9.4.1", purpose="給与も照会する。")
-        steps.request_approval(change, actor=SYSTEM)
-        if role == Role.OFFICE:
-            steps.approve_proposal(change, actor=SYSTEM)
-        reviewer = signed_in(person(role, change.department))
-        page, boxes = reverse(review, args=[change.pk]), reverse("comment_on_proposal", args=[change.pk])
-        assert f'href="{page}"' in reviewer.get(reverse("home")).text
-        at_cell = "&amp;box=purpose" if role == Role.HEAD else "#id_purpose"
-        assert f'href="{boxes}?part=1{at_cell}"' in reviewer.get(page).text
-        assert 'id="id_purpose"' in reviewer.get(boxes).text
-        assert reviewer.post(boxes, {"purpose": WORDS, "then": "review"}).headers["Location"] == page
-        shown = reviewer.get(page).text
-        assert WORDS in shown[shown.index("<table") : shown.index("</table>")]
-        assert "問題のなかった点検" in shown
-        assert f'href="{reverse(back, args=[change.pk])}"' in shown
-
 
 def test_the_pages_ask_as_much_for_many_comments_as_for_one():
     file = draft()
     add_sheet(file, OUTSOURCING)
-    office, editor = person(Role.OFFICE), reverse("edit_record", args=[LINKAGE, file.records()[0].pk])
+    office = person(Role.OFFICE)
     reviewer, writer = signed_in(office), signed_in(person(Role.CLERK, file.department))
-    review = [reverse(name, args=[file.pk]) for name in ("comment_on_proposal", "return_proposal", "accept_proposal")]
+    review, sheet = (reverse(name, args=[file.pk]) for name in ("accept_proposal", "request_approval"))
 
     def asked(fields):
         steps.request_approval(file, actor=SYSTEM)
@@ -262,8 +206,9 @@ def test_the_pages_ask_as_much_for_many_comments_as_for_one():
         for part in parts_of(Proposal.objects.get())[:2]:
             for place in places_of(part)[:fields]:
                 comment(file, office, WORDS, place.name, part)
-        found = [statements(lambda url=url: reviewer.get(url)) for url in review]
+        in_review = statements(lambda: reviewer.get(review))
         steps.return_proposal(file, reason=REASON, actor=office)
-        return [*found, statements(lambda: writer.get(editor))]
+        return [in_review, statements(lambda: writer.get(sheet))]
 
+    asked(fields=1)  # from now on, a review also reads the sheets as they were returned
     assert asked(fields=1) == asked(fields=6)

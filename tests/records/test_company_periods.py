@@ -20,6 +20,7 @@ from records.register.services import amending
 from records.sheets.kinds import OUTSOURCING
 from records.states import Route
 from registry.misfits import queries
+from tests.editors import record_values
 from tests.home.dashboards import tasks
 from tests.home.test_calendar_file import events
 from tests.incidents.factories import IncidentKindFactory, answered
@@ -129,6 +130,11 @@ def submit(user, url, **typed):
     return visitor.press(page, next(button for button in page.primary() if button.tag == "button"), typed)
 
 
+def post_to_editor(user, sheet, **typed):
+    visitor = Visitor(user)
+    return visitor.open(visitor.client.post(url_of("edit_record", sheet), record_values(sheet) | typed)["Location"])
+
+
 def rename(user, url, answer, **typed):
     """Send a new name, and then the `answer` to the question that it brings up."""
     page = submit(user, url, **typed)
@@ -167,9 +173,10 @@ def test_the_winner_of_the_tender_starts_with_nothing_of_the_old_company(ward, p
     marks = {"choice_*": "change", "note_*": "入札のため", "contract_number_*": "新第1号"}
     submit(ward.head, reverse("renew_contracts"), **marks)
     sheet = OutsourcingVersion.objects.get(replaces=ward.record)
-    saved = rename(
-        ward.clerk, url_of(page[0], sheet, *page[1:]), "another" if page[1:] else None, partner_name=NEW, method=True
-    )
+    if page[1:]:
+        saved = rename(ward.clerk, url_of(page[0], sheet, *page[1:]), "another", partner_name=NEW, method=True)
+    else:
+        saved = post_to_editor(ward.clerk, sheet, partner_name=NEW)
     sheet = accept(sheet.proposal)
     assert (sheet.subcontracts, sheet.partner_address, sheet.contract_number) == ([], "", "新第1号")
     assert (sheet.items, "引き継ぎません" in saved.response.text) == (ward.record.items, True)
@@ -215,7 +222,7 @@ def test_the_same_company_under_another_name_keeps_what_it_has(ward, cause):
         ward.old.store_as(SYSTEM, action="succeed_partner", reason="合併", successor=ward.new, succeeded_on=APRIL)
     sheet = change(ward, partner_name=name)
     if cause == "editor":
-        submit(ward.clerk, url_of("edit_record", sheet), contractor="same")
+        post_to_editor(ward.clerk, sheet, contractor="same")
     if cause == "interview":
         submit(ward.clerk, url_of("answer_questions", sheet, "company"), company="same")
     sheet = accept(sheet.proposal)

@@ -72,8 +72,6 @@ def sign(ward, record, day):
 def test_a_new_last_day_asks_for_that_of_the_contract(ward):
     sheet = change(ward, MARCH, one_off(ward, "入力"))
     assert remarks(sheet) == []
-    editor = Visitor(ward.clerk).open(url_of("edit_record", sheet) + "?field=period_to")
-    assert editor.root.xpath("//*[@data-pointed]/@name") == ["period_to", "contract_to"]
     for last_day in ("令和8年3月5日", "令和8年4月30日"):
         sheet = made.edited(sheet, period_to=last_day)
         assert [field_of_problem(sheet, words) for words in remarks(sheet)] == ["contract_to"]

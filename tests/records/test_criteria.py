@@ -140,7 +140,7 @@ def test_the_form_offers_the_rows_and_takes_no_other(client, layouts):
     record = the_record(draft(OUT_OF_PURPOSE))
     client.force_login(person(Role.CLERK, record.proposal.department))
     address = reverse("edit_record", args=[OUT_OF_PURPOSE, record.pk])
-    offered = client.get(address).context["form"].fields["criterion"].queryset
+    offered = client.post(address, {}).context["form"].fields["criterion"].queryset
     assert {(row.scope, row.number) for row in offered} == {("use", 1), ("use", 2)}
     other = next(row for row in ensure_criteria() if row.scope == "provision")
     answer = client.post(address, {"lock": record.lock, "criterion": other.pk})

@@ -1,4 +1,4 @@
-"""The editors say beside each field what to write there, and offer what similar records say."""
+"""A sheet and a paper's editor say beside each field what to write there, and offer what similar records say."""
 
 import re
 
@@ -10,9 +10,10 @@ from lxml import html
 from organization.models import Role
 from records.models import Attachment, EditBuffer
 from records.proposals.services import steps
+from records.review.checks import RULES
 from records.review.checks.places import notes
 from records.review.checks.running import check_file
-from records.review.services import checks
+from records.review.examples import examples
 from records.sheets.forms.by_kind import FORMS
 from records.sheets.kinds import LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, PROVISION, kind_of
 from tests.files.conftest import pdf
@@ -28,7 +29,6 @@ from tests.records.factories import (
 )
 from tests.records.paper_factories import TEXTS, paper_draft
 from tests.wards import shared
-from tests.writes import rolled_back
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("module_layouts")]
 TYPED = OUTSOURCING_VALUES | {"lock": 1}
@@ -61,31 +61,7 @@ def beside(page, name):
     return re.search(rf'id="notes_{name}" data-aid>\s*(<ul.*?</ul>)?', page.text, re.S)[1] or ""
 
 
-def test_the_checks_stand_at_their_fields_and_follow_what_is_typed(client, clerk, record):
-    editor = address("edit_record", record)
-    page = client.get(editor)
-    assert "誓約書" in beside(page, "protection")
-    assert "執務場所" in beside(page, "work")
-    assert [beside(page, name) for name in ("contract_method", "volume", "clauses")] == ["", "", ""]
-    with rolled_back():
-        steps.request_approval(record.proposal, actor=clerk)
-        steps.send_back_proposal(record.proposal, reason="再考", actor=person(Role.HEAD, record.proposal.department))
-        returned = client.get(editor)
-        assert "契約方法を記入" in beside(returned, "contract_method")
-        assert 'href="#id_volume"' in returned.text
-    typed = {"protection": MEASURES, "activity_number": "13-", "contract_from": "R5.4.1", "period_to": "あした？"}
-    typed["responsible"] = "別の係長"
-    client.post(address("autosave_record", record), TYPED | typed)
-    checks.answer_check(record.proposal, rule="K9", reason="郵送のみのため", lock=0, actor=clerk)
-    for query in ("alone", "whole"):
-        page = client.get(editor, {"aids": query})
-        assert (beside(page, "protection"), beside(page, "work")) == ("", "")
-        assert "責任者の職名" in beside(page, "responsible")
-    steps.request_approval(record.proposal, actor=clerk)
-    assert client.get(editor, {"aids": "alone"}).status_code == 204
-
-
-def test_a_paper_has_them_too(client, clerk, record):
+def test_a_paper_s_checks_stand_at_their_fields_and_follow_what_is_typed(client, clerk, record):
     paper = paper_draft(draft(department=record.proposal.department))
     editor = reverse("edit_paper", args=[paper.pk])
     assert "保存期間と消去" in beside(client.get(editor, {"aids": "alone"}), "text_protection")
@@ -135,9 +111,9 @@ def test_nothing_received_asks_for_no_way_of_receiving():
 
 def test_the_request_for_approval_links_to_the_fields(client, clerk, record):
     page = client.get(reverse("request_approval", args=[record.proposal_id]))
-    links = {result.rule.code: places[0].url for result, places in page.context["places"]}
-    assert [question.key for question in client.get(links["K2"]).context["asked"].questions] == ["logs"]
-    assert {*links.values()} <= {*html.fromstring(page.text).xpath("//a/@href")}
+    (url,) = [finding.url for finding in page.context["filing"].findings if finding.name == RULES["K2"].name]
+    assert [question.key for question in client.get(url).context["asked"].questions] == ["logs"]
+    assert url in html.fromstring(page.text).xpath("//a/@href")
 
 
 def test_the_clauses_are_attached_without_a_paper_and_removed_again(client, clerk, record):
@@ -145,18 +121,23 @@ def test_the_clauses_are_attached_without_a_paper_and_removed_again(client, cler
     assert client.post(editor, TYPED | {"protection": "契約で定める。", "then": url})["Location"] == url
     steps.request_approval(record.proposal, actor=clerk)
     steps.send_back_proposal(record.proposal, reason="再考", actor=person(Role.HEAD, record.proposal.department))
-    assert "特記事項を添付してください" in beside(client.get(editor), "clauses")
+
+    def asks_for_clauses():
+        checks = check_file(record.proposal)
+        return any(note.field == "clauses" for result in checks.found for note in notes(result, checks.reading))
+
+    assert asks_for_clauses()
     assert client.post(url, {"upload": SimpleUploadedFile("a.pdf", b"no PDF")}).status_code == 422
     assert not Attachment.objects.exists()
     for _ in range(2):
         client.post(url, {"upload": SimpleUploadedFile("特記事項.pdf", pdf())})
     attachment = Attachment.objects.get()
-    assert beside(client.get(editor), "clauses") == beside(client.get(editor, {"aids": "alone"}), "clauses") == ""
+    assert not asks_for_clauses()
     for name in ("view_proposal", "request_approval"):
         assert attachment.get_absolute_url() in client.get(reverse(name, args=[record.proposal_id])).text
     assert "特記事項の添付" in client.get(reverse("proposal_history", args=[record.proposal_id])).text
     assert client.post(address("remove_clauses", record))["Location"] == address("open_sheet", record)
-    assert beside(client.get(editor), "clauses")
+    assert asks_for_clauses()
     steps.request_approval(record.proposal, actor=clerk)
     assert client.post(url, {"upload": SimpleUploadedFile("特記事項.pdf", pdf())}).status_code == 403
 
@@ -171,10 +152,9 @@ def test_examples_come_from_similar_accepted_records_that_the_user_may_see(clien
     outsourcing(submitted, "未受理の理由", department=record.proposal.department)
     hidden = outsourcing(accepted, "他課の審議前の理由")
     editor = address("edit_record", record)
-    page = after(client, editor, TYPED | {"purpose": "書きかけ", "aids": "purpose"})
-    offered = {name: [one.text for one in found] for name, found in page.context["aids"].examples.items()}
+    found = examples(clerk, record, ["purpose", "work", "protection"])
+    offered = {name: [one.text for one in its] for name, its in found.items()}
     assert offered == {"purpose": ["近い<理由>", "やや近い理由"], "work": [], "protection": []}
-    assert "近い&lt;理由&gt;" in page.text
 
     answer = client.post(editor, TYPED | {"purpose": "書きかけ", "example": f"purpose:{near.pk}"})
     assert answer["Location"] == f"{editor}?aids=whole#id_purpose"

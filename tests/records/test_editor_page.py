@@ -1,4 +1,4 @@
-"""記録票の編集のページ: what is typed is kept, shown on the paper, and saved once."""
+"""The released POSTs of a record's editor: what is typed is kept, and saved once."""
 
 import pytest
 from django.urls import reverse
@@ -54,15 +54,8 @@ def test_bad_input_is_refused_by_name_and_stays_in_the_form(client, clerk, recor
             assert message in " ".join(answer.context["form"].errors[name])
             assert f'value="{value}"' in answer.text
             assert f'href="#id_{name}"' in answer.text
-            assert "未入力・要修正 1件" in answer.text
-            assert "入力済み" not in answer.text
             record.refresh_from_db()
             assert record.lock == 1
-
-
-def test_a_wrong_date_is_shown_on_the_paper_as_typed(client, clerk, record):
-    answer = client.post(address("edit_record", record), TYPED | {"linked_on": "令和4年2月30日"})
-    assert "令和4年2月30日" in answer.context["fragment"]
 
 
 def test_every_spelling_of_a_number_is_taken_and_kept(client, clerk, record):
@@ -77,7 +70,7 @@ def test_a_date_typed_short_is_kept_and_prints_in_full(client, clerk, record):
     client.post(address("edit_record", record), TYPED | {"linked_on": "R4.6"})
     record.refresh_from_db()
     assert record.linked_on.text == "R4.6"
-    assert "令和4年6月" in client.get(address("edit_record", record)).context["fragment"]
+    assert "令和4年6月" in client.get(record.get_absolute_url()).text
 
 
 class TestAUse:
@@ -161,16 +154,7 @@ def test_a_text_too_long_is_refused_in_words_and_stays_in_the_form(client, clerk
     answer = client.post(address("edit_record", record), TYPED | {"purpose": "長" * 10_001})
     assert answer.status_code == 422
     assert "10000文字以内で入力してください（現在10001文字です）" in answer.text
-    assert answer.text.count("長" * 10_001) == 1  # in its field, not on the paper
-    assert LINKAGE_VALUES["purpose"] in answer.context["fragment"]
-
-
-def test_autosave_does_not_draw_a_text_that_is_too_long(client, clerk, record):
-    answer = client.post(address("autosave_record", record), TYPED | {"purpose": "長" * 100_000})
-    assert answer.status_code == 200
-    assert "長すぎる入力があるため" in answer.text
-    assert LINKAGE_VALUES["purpose"] in answer.text
-    assert "長" * 100 not in answer.text
+    assert answer.text.count("長" * 10_001) == 1
 
 
 def test_autosave_keeps_the_fields_of_the_form_only_and_no_impossible_lock(client, clerk, record):
@@ -182,15 +166,6 @@ def test_autosave_keeps_the_fields_of_the_form_only_and_no_impossible_lock(clien
             assert "smuggled" not in buffer.data
 
 
-def test_autosave_says_what_is_still_missing_of_what_is_typed(client, clerk, record):
-    answer = client.post(address("autosave_record", record), TYPED | {"purpose": "", "partner_name": ""})
-    assert 'hx-swap-oob="true"' in answer.text
-    assert "未入力・要修正 2件" in answer.text
-    shown = client.get(address("edit_record", record))
-    assert "未入力・要修正 2件" in shown.text
-    assert "未入力・要修正" not in client.post(address("autosave_record", record), TYPED).text
-
-
 def test_autosave_keeps_what_is_typed_without_touching_the_record(client, clerk, record):
     history = record.history.count()
     answer = client.post(
@@ -198,12 +173,8 @@ def test_autosave_keeps_what_is_typed_without_touching_the_record(client, clerk,
     )
     record.refresh_from_db()
     assert answer.status_code == 200
-    assert "打ちかけの目的" in answer.text
-    assert "令和4年13月" in answer.text
     assert (record.purpose, record.lock, record.history.count()) == (LINKAGE_VALUES["purpose"], 1, history)
-    reopened = client.get(address("edit_record", record)).text
-    assert "未入力・要修正 1件" in reopened
-    assert "入力済み" not in reopened
+    assert 'value="令和4年13月"' in client.get(address("edit_record", record)).text
 
 
 def test_what_was_autosaved_comes_back_until_it_is_saved(client, clerk, record):
@@ -213,7 +184,7 @@ def test_what_was_autosaved_comes_back_until_it_is_saved(client, clerk, record):
     assert "一時保存を表示しています" in shown
     client.post(address("edit_record", record), TYPED | {"purpose": "打ち終えた目的"})
     assert not EditBuffer.objects.exists()
-    assert "一時保存を表示しています" not in client.get(address("edit_record", record)).text
+    assert client.get(address("edit_record", record))["Location"] == address("open_sheet", record)
 
 
 def test_what_was_autosaved_can_be_thrown_away(client, clerk, record):

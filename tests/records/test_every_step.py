@@ -176,6 +176,7 @@ TRIED_BY = {
             "test_one_can_stop_half_way_and_resume_but_not_go_on",
         ),
         ("answer_cell open_sheet", "test_filings.py", "test_only_the_department_opens_a_cell_and_only_in_a_draft"),
+        ("review_proposal", "test_comments.py", "test_only_those_who_review_the_file_comment_on_it"),
         ("proposal_checks", "test_check_pages.py", "test_another_department_does_not_see_them"),
         ("filing_text", "test_filing.py", "test_page_text_file_and_word_say_the_same_to_whoever_sees_the_file"),
         (

@@ -238,7 +238,7 @@ def test_rows_are_typed_saved_shown_and_taken_out_again(client, drafts):
     assert client.post(address, typed).status_code == 303
     record.refresh_from_db()
     assert record.subcontracts == [{"name": "見本データ株式会社", "work": "入力", "permitted_on": "R4.4.1"}]
-    assert "見本データ株式会社" in client.get(address).context["fragment"]
+    assert "見本データ株式会社" in client.get(record.get_absolute_url()).text
     wrong = typed | {"lock": record.lock, "subcontracts.permitted_on": ["令和4年2月30日", ""]}
     answer = client.post(address, wrong)
     assert answer.status_code == 422

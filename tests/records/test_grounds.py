@@ -8,6 +8,7 @@ from django.urls import reverse
 from bench.forms import form_data
 from history.writing import SYSTEM
 from organization.models import Role
+from records.filings.links import question_url
 from records.importing.record_tables import ProvisionResource
 from records.proposals.presenting import sheet_fragment
 from records.proposals.services.errors import RecordContradictory
@@ -120,11 +121,11 @@ def test_the_assembly_is_outside_the_act_as_a_holder_and_a_recipient_as_a_user()
     assert [is_public_body(name) for name in ("練馬区議会", "区議会事務局", "見守り協議会")] == [True, True, False]
 
 
-def test_the_editor_offers_a_clinic_its_own_grounds_and_the_sheet_prints_them_alone(client, layouts):
+def test_the_cell_offers_a_clinic_its_own_grounds_and_the_sheet_prints_them_alone(client, layouts):
     record = record_of(PROVISION, department=clinic(), grounds=[])
     client.force_login(person(Role.CLERK, record.proposal.department))
     url = reverse("edit_record", args=[PROVISION, record.pk])
-    assert "法第27条" in client.get(url).context["form"].fields["grounds"].choices[0][0]
+    assert "m27_consent" in client.get(question_url(record, field="grounds")).text
     typed = {"grounds": ["m27_consent"], "foreign_country": "英国", "foreign_basis": "equivalent"}
     data = {name: value for name, value in form_data(record).items() if value != []}
     assert client.post(url, data | typed).status_code == 303

@@ -91,8 +91,8 @@ def answer_all(client, page, seen=None, **given):
 def start(client, *kinds, makes_file="no"):
     department = section("収納課")
     clerk_of(client, department)
-    own = registered_activity(department=department, name="収納に関する業務")
-    other = registered_activity(department=section("税務課"), name="課税に関する業務")
+    own = registered_activity(department=department, name="収納に関する業務", number_as_printed="0901-01")
+    other = registered_activity(department=section("税務課"), name="課税に関する業務", number_as_printed="0902-01")
     url = reverse("find_procedures", query={"started": uuid.uuid4(), "kind": kinds})
     data = {"activity": own.pk, "providing_activity": other.pk, "purpose": "案内のため。", "makes_file": makes_file}
     client.post(url, data)
@@ -120,9 +120,10 @@ def test_each_kind_is_filed_without_a_keyword_warning(client, code):
     last, _ = answer_all(client, start(client, code))
     proposal = Proposal.objects.get()
     assert last.request["PATH_INFO"] == reverse("request_approval", args=[proposal.pk])
-    assert (last.context["obstacle"], last.context["checks"].found) == (None, [])
+    found = [finding.words for finding in last.context["filing"].findings if finding.words]
+    assert (last.context["obstacle"], [words for words in found if "項目に「病歴」" not in words]) == (None, [])
     assert "未回答" not in last.text
-    assert "2件 未確認" in last.text
+    assert "未確認 2件" in last.text
     assert reverse("print_record", args=[KINDS[code], the_record(proposal).pk]) in last.text
     assert the_record(proposal).answers["restriction"] if code != "out-of-purpose" else "人数" in last.text
 
@@ -151,8 +152,8 @@ def test_a_change_answers_for_last_time_by_a_choice(client, kind):
     send(client, the_record(proposal), "further", duty="未確認", verification="その他", verification_other="苦情1件")
     assert "K11" not in keyword_warnings(proposal)
     filing = client.get(reverse("request_approval", args=[proposal.pk])).context["filing"]
-    assert "新しい目的" in [line.cell.text for line in filing.margin.lines if line.earlier]
-    assert [one.text for one in filing.unprinted.given if one.label == "前回分の検証"] == ["苦情1件"]
+    assert "新しい目的" in [line.cell.text for line in filing.shown.lines if line.earlier]
+    assert [one.text for one in filing.shown.given if one.label == "前回分の検証"] == ["苦情1件"]
 
 
 def test_a_choice_replaces_only_its_own_sentence_and_the_head_sees_them_all(client):
@@ -179,7 +180,7 @@ def test_a_choice_replaces_only_its_own_sentence_and_the_head_sees_them_all(clie
     assert (late.status_code, "遅れた入力" in late.text) == (409, True)
     client.force_login(person(Role.HEAD, record.proposal.department))
     shown = client.get(reverse("approve_proposal", args=[record.proposal_id]))
-    rows = {one.label: one.text for one in shown.context["filing"].unprinted.given}
+    rows = {one.label: one.text for one in shown.context["filing"].shown.given}
     assert rows.items() >= {"回線": "LGWAN", "件数・人数": "約300人", "管理の範囲": "未確認"}.items()
     assert rows["結合の形態"] == "通信は暗号化する。\n送受信は、毎朝行う。"
     assert ("約300人" in shown.text, "/cell/" in shown.text) == (True, False)

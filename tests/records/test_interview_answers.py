@@ -11,8 +11,7 @@ from history.writing import SYSTEM
 from organization.models import Role
 from organization.services import name_ward
 from records.filings.links import question_url
-from records.filings.margins import MarginSheet
-from records.filings.unprinted import UnprintedAnswers
+from records.filings.sheets import RecordSheet
 from records.interview import script, stored
 from records.interview.services import answer_questions
 from records.models import Proposal
@@ -81,11 +80,13 @@ def test_nor_on_what_is_typed_or_left_open():
 
 
 def test_no_page_shows_an_unconfirmed_answer_as_passed(client):
-    proposal = answer_all(client, start(client, "outsourcing"), **KNOWN)[0].context["proposal"]
+    proposal = answer_all(client, start(client, "outsourcing"), **KNOWN | {"sensitive_data": "yes"})[0].context[
+        "proposal"
+    ]
     record, url = the_record(proposal), reverse("request_approval", args=[proposal.pk])
     page = client.get(url)
     passed = " ".join(one.rule.name for one in page.context["checks"].clear)
-    assert "の指摘はありません" in page.text
+    assert "指摘なし" in page.text
     assert ("未確定の事項" in passed, "資料と記録票" in passed) == (True, False)
     answer(record, outage="unconfirmed")
     answer_check(proposal, rule="K6", reason="停止しないため", lock=0, actor=person(Role.CLERK, proposal.department))
@@ -93,17 +94,25 @@ def test_no_page_shows_an_unconfirmed_answer_as_passed(client):
     assert [one.findtext("a").strip() for one in stations if not one.get("class")] == ["委託先での取扱い"]
     pages = [client.get(url), client.get(reverse("proposal_checks", args=[proposal.pk]))]
     assert all(f'href="{question_url(record, question="outage")}">停止時の対応' in one.text for one in pages)
-    assert [one.text.count("</strong>　未確認：") for one in pages] == [1, 1]
+    assert ("1件 未確認" in pages[1].text, "指摘事項はありません" in pages[1].text) == (True, False)
     steps.approve_proposal(steps.request_approval(proposal, actor=SYSTEM), actor=SYSTEM)
     client.force_login(person(Role.OFFICE))
-    for page in [*pages, client.get(reverse("accept_proposal", args=[proposal.pk]))]:
-        assert ("1件 未確認" in page.text, "指摘なし" in page.text, "指摘事項はありません" in page.text) == (
-            True,
-            False,
-            False,
-        )
-    returning = client.get(reverse("return_proposal", args=[proposal.pk]), {"copy": "checks"})
-    assert "「停止時の対応」が未確認です。" in returning.context["form"]["reason"].value()
+    for page in [pages[0], client.get(reverse("accept_proposal", args=[proposal.pk]))]:
+        assert ("未確認 1件" in page.text, "指摘なし" in page.text) == (True, False)
+
+
+def test_a_choice_whose_sentence_was_reworded_says_so_on_each_sheet_that_has_it(client):
+    proposal = answer_all(client, start(client, "outsourcing", "linkage"))[0].context["proposal"]
+
+    def noted():
+        records = proposal.records()
+        return [[line.label for line in RecordSheet(one, records).unprinted if line.note] for one in records]
+
+    assert noted() == [[], []]
+    outsourcing, logs = proposal.records()[0], script.questions()["logs"]
+    (sentence,) = logs.sentences(logs.answer(outsourcing))
+    edited(outsourcing, protection=outsourcing.protection.replace(sentence, "操作の記録は、毎日確認する。"))
+    assert noted() == [[logs.label]] * 2
 
 
 @pytest.mark.parametrize(
@@ -120,7 +129,7 @@ def test_no_page_shows_an_unconfirmed_answer_as_passed(client):
     ],
 )
 def test_the_missing_sheet_is_offered_and_asks_only_what_is_new(client, first, choice, missing, left):
-    last, _ = answer_all(client, start(client, first), linkage_end="open", **choice)
+    last, _ = answer_all(client, start(client, first), linkage_end="open", sensitive_data="yes", **choice)
     proposal = last.context["proposal"]
     drafting.remove_record(proposal.records()[1], actor=person(Role.CLERK, proposal.department))
     last = client.get(last.request["PATH_INFO"])
@@ -196,7 +205,7 @@ def cells(record):
 
 
 def unprinted_labels(record):
-    return [answer.label for answer in UnprintedAnswers(record, [record], MarginSheet(record).printed).given]
+    return [answer.label for answer in RecordSheet(record, [record]).given]
 
 
 # The cell of each choice that has one, beside 個人情報の保護 and 提供先に求める保護措置, which take the sentences.
@@ -222,7 +231,7 @@ def test_each_choice_reaches_its_cell_or_is_listed_as_not_printed(code):
 def test_a_text_that_the_choices_wrote_is_not_called_blank():
     record = the_record(draft(LINKAGE, linkage_form=""))
     answer(record, line="lgwan")
-    blank = UnprintedAnswers(record, [record], MarginSheet(record).printed).blank
+    blank = RecordSheet(record, [record]).folded
     assert [row.label for row in blank if "linkage_form" in row.url] == ["結合の形態の補足"]
 
 

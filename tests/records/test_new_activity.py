@@ -17,6 +17,7 @@ from records.sheets.kinds import LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, PROVISION
 from registry import services
 from registry.misfits.queries import of_departments
 from registry.models import ActivityVersion
+from tests.editors import record_values
 from tests.file_register.factories import registered_file
 from tests.file_register.test_interview import PURPOSE, send
 from tests.home.dashboards import groups
@@ -32,7 +33,7 @@ from tests.records.factories import (
     the_record,
     token,
 )
-from tests.records.test_comments import signed_in, typed_of
+from tests.records.test_comments import signed_in
 from tests.registry.factories import STARTS, activity_draft, form_data, registered_activity
 from tests.writes import refused
 from web.steps import current
@@ -88,7 +89,7 @@ def test_only_the_sheets_of_that_name_are_linked_and_an_open_editor_cannot_undo_
     record, clerk = the_record(proposal), signed_in(person(Role.CLERK, proposal.department))
     other = add_sheet(proposal, LINKAGE, activity_name="別の業務")
     editor = reverse("edit_record", args=[LINKAGE, record.pk])
-    typed = typed_of(clerk.get(editor).context["form"])
+    typed = record_values(record)
     version = register(start(clerk, reverse("start_registration", args=[proposal.pk]), proposal, NAME))
     assert clerk.post(editor, typed).status_code == 422
     assert [(one.activity, one.activity_number) for one in proposal.records()] == [
@@ -142,7 +143,7 @@ def test_names_left_empty_come_from_the_choice_and_the_numbers_and_typed_ones_st
     other = registered_activity(name="保有する業務", number_as_printed="9004-01")
 
     def saved(**typed):
-        assert clerk.post(url, typed_of(clerk.get(url).context["form"]) | typed).status_code == 303
+        assert clerk.post(url, record_values(the_record(proposal)) | typed).status_code == 303
         return the_record(proposal)
 
     empty = dict.fromkeys(("activity_name", "providing_activity_name", "providing_department_name"), "")

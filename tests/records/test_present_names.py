@@ -69,7 +69,7 @@ def test_a_renamed_partner_is_found_under_both_names_until_the_renaming_is_undon
     assert (finds(client, OLD, record), finds(client, NEW, record)) == (True, True)
     page = client.get(record.get_absolute_url())
     assert f"相手方「{OLD}」の現在の名称は、「{NEW}」です。" in page.text
-    assert page.context["fragment"] == sheet
+    assert sheet_fragment(page.context["entry"].version) == sheet
     assert f"現在の相手方名：{NEW}" in client.get(reverse("outsourcing_list")).text
     undo = reverse("undo_partner_rename", args=[contractor.pk])
     assert undo in client.get(contractor.get_absolute_url()).text

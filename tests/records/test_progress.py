@@ -10,10 +10,11 @@ from organization.models import Role
 from records.models import ReviewComment
 from records.proposals.services import drafting, steps
 from records.sheets.kinds import LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, PROVISION
+from tests.editors import record_values
 from tests.organization.factories import person
 from tests.records.cast import REASON
-from tests.records.factories import add_sheet, decided, draft, provider_of, submitted, the_record, token
-from tests.records.test_comments import signed_in, typed_of
+from tests.records.factories import add_sheet, decided, draft, provider_of, submitted, the_record
+from tests.records.test_comments import signed_in
 from tests.registry.factories import registered_activity
 from web.steps import current
 
@@ -56,7 +57,7 @@ def test_each_role_has_the_primary_button_in_its_turn():
     steps.return_proposal(proposal, reason=REASON, actor=person(Role.OFFICE))
     assert next_step(people[0], proposal) == "修正"
     record = the_record(proposal)
-    assert REASON in people[0].get(editor(record, OUT_OF_PURPOSE)).text
+    assert REASON in people[0].get(reverse("request_approval", args=[proposal.pk])).text
     drafting.edit_record(record, values={"purpose": "修正した目的"}, lock=record.lock, actor=SYSTEM)
     assert next_step(people[0], proposal) == "承認依頼"
 
@@ -68,22 +69,11 @@ def test_an_unfinished_sheet_is_saved_but_leads_no_further_and_names_its_fields_
     request = clerk.get(reverse("request_approval", args=[proposal.pk]))
     asking = url.replace("/edit/", "/cell/?field=purpose")
     assert (request.context["obstacle"].remedy.url, "「委託理由」" in request.text) == (asking, True)
-    typed = typed_of(clerk.get(url).context["form"]) | {"work": "入力した内容", "then": "next"}
+    typed = record_values(the_record(proposal)) | {"work": "入力した内容", "then": "next"}
     assert (clerk.post(url, typed)["Location"], the_record(proposal).work) == (url, "入力した内容")
-    assert "入力してください：委託理由" in clerk.get(url).text
+    assert "入力してください：委託理由" in clerk.get(proposal.get_absolute_url()).text
     for then, goal in {"/proposals/": "/proposals/", "//example.org/": url}.items():
         assert clerk.post(url, typed | {"then": then, "lock": the_record(proposal).lock})["Location"] == goal
-
-
-def test_a_second_sheet_shows_what_is_the_same_but_nothing_of_another_partner():
-    proposal = draft(OUTSOURCING, partner_address="見本町1")
-    first, clerk = the_record(proposal), own(Role.CLERK, proposal)
-    (second,) = drafting.add_records(proposal, kind=LINKAGE, activities=[], token=token(), actor=SYSTEM)
-    form = clerk.get(editor(second, LINKAGE)).context["form"]
-    assert [form[name].value() for name in ("partner_address", "provided_items")] == ["見本町1", first.items]
-    other = drafting.begin_record(proposal, LINKAGE, None, token(), SYSTEM, {"partner_name": "別の会社"})
-    form = clerk.get(editor(other, LINKAGE)).context["form"]
-    assert [form[name].value() for name in ("partner_address", "purpose")] == ["", first.purpose]
 
 
 def test_the_contract_is_asked_for_after_the_acceptance_and_only_where_it_is_empty():
@@ -109,8 +99,6 @@ def test_the_contract_is_asked_for_after_the_acceptance_and_only_where_it_is_emp
 def test_a_comment_at_one_field_leaves_those_at_the_others():
     proposal, office = submitted(), signed_in(person(Role.OFFICE))
     url = f"{reverse('comment_on_proposal', args=[proposal.pk])}?part=1"
-    assert "<details open" not in office.get(url).text
-    assert office.get(f"{url}&box=purpose", headers={"HX-Request": "true"}).text.count("<textarea") == 1
     for name in ("purpose", "responsible"):
         office.post(f"{url}&box={name}", {name: "確認してください。"})
     assert list(ReviewComment.objects.exclude(text="").values_list("field", flat=True)) == ["purpose", "responsible"]

@@ -41,7 +41,7 @@ def test_a_linkage_s_page_shows_what_its_sheet_has_no_box_for(client):
     texts = {"linkage_form": "専用線で接続する。", "continuing_clause": "次年度以降も行う。", "volume": "4,321件"}
     record = the_record(decided(**texts))
     client.force_login(person(Role.CLERK))
-    about = client.get(record.get_absolute_url()).text.partition('id="about"')[2].partition("</aside>")[0]
+    about = client.get(record.get_absolute_url()).text.partition("記録票に記載されない回答")[2]
     assert [text for text in texts.values() if text not in about] == []
 
 
@@ -207,7 +207,7 @@ def test_a_record_without_a_decision_is_in_no_list(client):
 
 
 @pytest.mark.parametrize("kind", list(KINDS.values()), ids=list(KINDS))
-def test_a_change_shows_what_it_changes_on_its_page_in_its_editor_and_on_paper(kind, client, tmp_path):
+def test_a_change_shows_what_it_changes_on_its_page_and_on_paper(kind, client, tmp_path):
     record = the_record(proposal_in("decided", kind))
     later = {"linkage": {"changed_on": "令和5年4月1日"}, "out-of-purpose": {"period_from": "令和4年2月1日"}}
     values = later.get(kind.code, {"continues_from": "令和5年4月"} if kind.code == "outsourcing" else {})
@@ -216,9 +216,7 @@ def test_a_change_shows_what_it_changes_on_its_page_in_its_editor_and_on_paper(k
     page, marked = (client.get(version.get_absolute_url(), {"changes": asked}).text for asked in ("", "1"))
     assert '<b class="chg">' not in page
     assert '<b class="chg">新しい責任者</b>' in marked
-    assert "から効力のある記録票の内容からの変更箇所" in marked
-    editor = client.get(reverse("edit_record", args=[kind, version.pk])).text
-    assert '<b class="chg">新しい責任者</b>' in editor
+    assert "変更前：" in marked
     address = reverse("print_record", args=[kind, version.pk])
     if kind is LINKAGE:  # whether marks were asked for is read alike for all kinds
         assert "変更箇所" not in text_of(client.get(address).content, tmp_path)

@@ -8,6 +8,7 @@ from django.urls import reverse
 from history.errors import ReasonRequired
 from history.writing import SYSTEM
 from organization.models import Role
+from records.filings.links import question_url
 from records.models import ActGround, Ground
 from records.proposals.presenting import sheet_fragment
 from records.proposals.services.errors import AlreadySettled, RecordContradictory, RouteDoesNotFit
@@ -107,7 +108,7 @@ def test_an_old_use_carried_over_keeps_its_boxes_and_is_offered_their_successors
     (offered,) = successor_grounds(change)
     assert (offered.old, offered.new) == ("本人の同意", str(ActGround.CONSENT.label))
     client.force_login(person(Role.CLERK, change.proposal.department))
-    page = client.get(reverse("edit_record", args=[OUT_OF_PURPOSE, change.pk]))
+    page = client.get(question_url(change, field="grounds"))
     assert "自動では置き換えません" in page.text
     assert offered.reason in page.text
     with pytest.raises(RecordContradictory, match="旧条例の根拠は選択できません"):

@@ -215,7 +215,7 @@ def test_a_contract_that_goes_on_with_one_more_item_takes_that_cell(client, ward
     change = successor(ward.third)
     client.force_login(ward.clerk)
     sheet = client.get(client.get(reverse("resume_proposal", args=[change.proposal_id]))["Location"])
-    (url,) = (line.url for line in sheet.context["filing"].margin.lines if line.cell.key == "items")
+    (url,) = (line.url for line in sheet.context["filing"].shown.lines if line.cell.key == "items")
     typed = {"lock": change.lock, "items": "氏名、電話番号"}
     assert set(client.post(url, typed).context["form"].errors) == {"sensitive_data", "number_data"}
     assert client.post(url, typed | {"sensitive_data": "no", "number_data": "none"})["Location"].endswith("#cell-items")

@@ -7,12 +7,14 @@ from django.urls import reverse
 from history.writing import SYSTEM
 from organization.models import Role
 from records.interview.steps import steps_of
+from records.models import RecordVersion
 from records.proposals.services import drafting, steps
 from records.register.services.amending import revise_record
 from records.register.services.errata import columns_of
 from records.sheets.fields import Owner
 from records.sheets.forms.by_kind import FORMS
 from records.sheets.kinds import KINDS, LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, kind_of
+from tests.editors import record_values
 from tests.organization.factories import person
 from tests.records.factories import (
     UNDER_THE_ACT,
@@ -35,18 +37,17 @@ def sign_in(client, record):
     client.force_login(person(Role.CLERK, record.proposal.department))
 
 
-def editor(record):
-    return reverse("edit_record", args=[kind_of(record), record.pk])
-
-
 def question_page(record, slug):
     return reverse("answer_questions", args=[kind_of(record), record.pk, slug])
 
 
 def send(client, url, **typed):
-    """The page as it opens, with `typed`; returns the messages of the next one."""
-    form = client.get(url).context["form"]
-    opened = {field.name: field.value() for field in form if field.value() not in (None, False) or field.name == "lock"}
+    """The page as it opens, or all fields of a record, with `typed`; returns the messages of the next one."""
+    if isinstance(url, RecordVersion):
+        url, opened = reverse("edit_record", args=[kind_of(url), url.pk]), record_values(url)
+    else:
+        form = client.get(url).context["form"]
+        opened = {one.name: one.value() for one in form if one.value() not in (None, False) or one.name == "lock"}
     response = client.post(url, opened | typed)
     assert response.status_code == 303, response.context["form"].errors
     return "".join(map(str, get_messages(response.wsgi_request)))
@@ -80,7 +81,7 @@ def second_provider():
 def test_a_second_providing_department_leaves_the_first_sheet_alone(client, tick):
     first, second = two_uses()
     sign_in(client, first)
-    said = send(client, editor(second), **second_provider(), **tick)
+    said = send(client, second, **second_provider(), **tick)
     assert (columns_of(stored(first)), stored(first).lock) == (columns_of(first), first.lock)
     assert (stored(second).providing_department.name, CHANGED in said) == ("税務課", False)
 
@@ -94,9 +95,9 @@ def test_a_second_provider_replaces_the_copied_link_to_an_activity_without_a_num
     values = UNDER_THE_ACT[OUT_OF_PURPOSE.code] | provider | {"providing_activity": one.activity}
     second = add_sheet(draft(OUT_OF_PURPOSE, **values), OUT_OF_PURPOSE, **values)
     sign_in(client, second)
-    send(client, editor(second), providing_activity_name="戸籍の業務")
+    send(client, second, providing_activity_name="戸籍の業務")
     assert stored(second).providing_activity == one.activity  # other words for the same activity
-    send(client, editor(second), providing_department=tax.pk, providing_activity_name="見本の課税業務")
+    send(client, second, providing_department=tax.pk, providing_activity_name="見本の課税業務")
     assert [use.providing_activity for use in second.proposal.records()] == [one.activity, other]
     steps.request_approval(second.proposal, actor=SYSTEM)
 
@@ -104,13 +105,13 @@ def test_a_second_provider_replaces_the_copied_link_to_an_activity_without_a_num
 def test_an_item_that_one_of_two_providers_declines_is_dropped_from_its_sheet_alone(client):
     first, second = two_uses()
     sign_in(client, first)
-    send(client, editor(second), **second_provider())
+    send(client, second, **second_provider())
     steps.approve_proposal(steps.request_approval(first.proposal, actor=SYSTEM), actor=SYSTEM)
     steps.confirm_provision(first, actor=SYSTEM)
     provider = person(Role.HEAD, stored(second).providing_department)
     steps.object_to_provision(second, reason="滞納の有無は提供できません。", actor=provider)
     steps.return_proposal(first.proposal, reason="項目を減らしてください。", actor=person(Role.OFFICE))
-    send(client, editor(second), kinds_other="所得")
+    send(client, second, kinds_other="所得")
     assert [(one.kinds, one.kinds_other) for one in first.proposal.records()] == [
         (["family_register"], ""),
         (["other"], "所得"),
@@ -122,10 +123,9 @@ def test_a_differing_value_is_overwritten_only_after_a_tick_and_the_sheet_is_nam
     second = add_sheet(first.proposal, LINKAGE, activity_name=OTHER_ACTIVITY)
     sign_in(client, first)
     name = f"2枚目の電算結合記録票「{OTHER_ACTIVITY}」（電算結合の目的）"
-    assert CHANGED not in send(client, editor(first), purpose="新しい目的")
+    assert CHANGED not in send(client, first, purpose="新しい目的")
     assert stored(second).purpose == second.purpose
-    assert f"上書きします：{name}" in client.get(editor(first)).text
-    assert CHANGED + name in send(client, editor(first), same_for_all="on")
+    assert CHANGED + name in send(client, first, same_for_all="on")
     assert stored(second).purpose == "新しい目的"
 
 

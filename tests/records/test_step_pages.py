@@ -10,7 +10,7 @@ from organization.models import Role
 from records.models import OutOfPurposeUseVersion, Proposal
 from records.proposals.services import drafting, steps
 from records.proposals.services.locks import file_version
-from records.review.comparing import compared
+from records.review.comparing import between
 from records.sheets.kinds import OUT_OF_PURPOSE, OUTSOURCING
 from records.states import Status
 from tests.organization.factories import person
@@ -25,6 +25,7 @@ from tests.records.factories import (
     the_record,
     token,
 )
+from tests.visiting import Visitor
 from tests.wards import shared
 from tests.writes import rolled_back
 
@@ -69,7 +70,7 @@ def test_a_step_shows_the_sheets_that_it_is_about_is_taken_and_leads_back_to_the
     proposal = files[before]
     client.force_login(person(role, proposal.department))
     address = reverse(step, args=[proposal.pk])
-    page = client.get(address)
+    page = Visitor(person(role, proposal.department)).open(address).response
     assert (page.status_code, page.text.count("data-sheet=")) == (200, 1)
     assert the_record(proposal).purpose in page.text
     answer = send(client, step, proposal, typed)
@@ -292,8 +293,8 @@ def test_what_a_change_changes_is_worded_without_asking_the_database(django_asse
     before = the_record(proposal_in(Status.DECIDED, OUTSOURCING))
     record = the_record(change_of(before, contract_renewal="yearly", work="申告書等の処理"))
     with django_assert_num_queries(0):
-        found = {line.label: (line.before, line.after) for line in compared(record).values()}
-    assert found["契約の更新"] == ("", '<b class="chg">年度ごとに契約する</b>')
+        found = {line.label: (line.before, line.after) for line in between(before, record).values()}
+    assert found["契約の更新"] == ("", "年度ごとに契約する")
     assert set(found) == {"契約の更新", "委託内容"}
 
 
@@ -307,14 +308,12 @@ def test_a_reviewer_sees_what_was_mended_since_the_own_return_of_a_new_sheet(cli
 
     def shown(user, step):
         client.force_login(user)
-        ((_, _, _, comparisons),) = client.get(reverse(step, args=[proposal.pk])).context["sheets"]
-        return {heading: [line.label for _, line, _ in lines] for heading, _, lines in comparisons if lines}
+        lines = client.get(reverse(step, args=[proposal.pk])).context["filing"].shown.lines
+        return [line.key for line in lines if line.earlier]
 
-    client.force_login(head)
-    lines = client.get(reverse("approve_proposal", args=[proposal.pk])).context["filing"].margin.lines
-    assert [line.cell.key for line in lines if line.earlier] == ["items"]
+    assert shown(head, "approve_proposal") == ["items"]
     steps.approve_proposal(proposal, actor=head)
-    assert shown(office, "accept_proposal") == {"差戻し後の修正": ["電算結合の目的", "提供する保有個人情報"]}
+    assert shown(office, "accept_proposal") == ["purpose", "items"]
 
 
 def _write_and_hand_on(proposal, **values):
@@ -323,12 +322,19 @@ def _write_and_hand_on(proposal, **values):
     steps.request_approval(proposal, actor=SYSTEM)
 
 
-def test_what_the_checks_found_can_be_the_reason_of_a_return(client, files):
-    proposal = files["submitted"]
-    client.force_login(person(Role.OFFICE))
-    address = reverse("return_proposal", args=[proposal.pk])
-    checks = client.get(address).context["checks"]
-    reason = client.get(address, {"copy": "checks"}).context["form"]["reason"].value()
-    assert checks.found
-    unconfirmed = ["・「要配慮個人情報」が未確認です。", "・「特定個人情報」が未確認です。"]
-    assert reason.splitlines() == [f"・{one.words}" for one in checks.found] + unconfirmed
+def test_all_see_the_same_findings_and_a_reviewer_copies_one_into_a_comment(client, files):
+    proposal = files["draft"]
+
+    def findings(role, step):
+        client.force_login(person(role, proposal.department))
+        filing = client.get(reverse(step, args=[proposal.pk])).context["filing"]
+        return [finding.name for finding in filing.findings]
+
+    seen = findings(Role.CLERK, "request_approval")
+    assert "業務登録" in seen
+    steps.request_approval(proposal, actor=SYSTEM)
+    assert findings(Role.HEAD, "approve_proposal") == seen
+    steps.approve_proposal(proposal, actor=SYSTEM)
+    assert findings(Role.OFFICE, "accept_proposal") == seen
+    opened = client.post(reverse("review_proposal", args=[proposal.pk]), {"cell": "volume 1"})
+    assert "件数" in client.get(opened["Location"]).context["review"]["comment"].value()

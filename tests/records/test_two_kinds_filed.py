@@ -134,5 +134,5 @@ def test_the_second_review_has_the_reason_of_the_return_and_the_way_to_a_consult
     steps.approve_proposal(steps.request_approval(proposal, actor=SYSTEM), actor=SYSTEM)
     client.force_login(office)
     page = client.get(reverse("accept_proposal", args=[proposal.pk]))
-    assert "点検は毎月に" in dict(page.context["submission"])["前回の差戻し"]
+    assert "点検は毎月に" in dict(page.context["filing"].reasons)["前回の差戻し"]
     assert "「論点を諮問する」" in page.text

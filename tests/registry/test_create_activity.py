@@ -9,7 +9,7 @@ from registry.models import Activity, ActivityVersion
 from registry.services import create_activity
 from tests.organization.factories import DepartmentFactory, person
 from tests.records.cast import all_but
-from tests.registry.factories import VALUES, activity_draft, form_data, token
+from tests.registry.factories import VALUES, form_data, token
 from tests.registry.small_ward import SmallWard
 from tests.wards import shared
 from tests.writes import refused, rolled_back, trail_breaks
@@ -45,15 +45,6 @@ def test_changes_nothing_when_the_history_cannot_be_written(ward):
     clerk = ward.people["担当"]
     with trail_breaks(after=2):
         call(ward.department, clerk)
-
-
-def test_editor_lists_the_fields_in_the_order_of_the_form(ward):
-    form = ward.client("担当").get(reverse("edit_activity", args=[activity_draft(ward.department).pk])).context["form"]
-    assert [field.label for field in form.visible_fields()] == [
-        "業務登録番号", "業務の名称", "業務の目的", "個人情報保護管理責任者", "対象者（個人の範囲）",
-        "対象者の人数", "記録項目の種別", "記録項目", "収集の方法", "収集の方法の補足", "記録の媒体", "要配慮個人情報",
-        "死者に関する情報", "業務の開始年月日",
-    ]  # fmt: skip
 
 
 def test_page_offers_only_ones_own_departments_but_all_to_the_office(sign_in, ward):

@@ -8,6 +8,7 @@ from history.errors import StaleEdit
 from history.writing import SYSTEM
 from organization.rules import NotPermitted
 from registry.services import edit_activity, submit_activity
+from tests.editors import with_unsaved_input
 from tests.records.cast import all_but
 from tests.registry.factories import activity_in, change_of, form_data, registered_activity
 from tests.registry.small_ward import SmallWard
@@ -59,7 +60,7 @@ def test_of_an_old_copy_is_refused(ward):
 
 def test_page_shows_what_is_saved_and_saves_what_is_typed(ward):
     version, client = ward.versions["draft"], ward.client("担当")
-    assert client.get(url(version)).context["form"]["purpose"].value() == version.purpose
+    assert with_unsaved_input(client, url(version)).context["form"]["purpose"].value() == version.purpose
     answer = client.post(url(version), form_data(purpose="別の目的", has_sensitive="", lock=version.lock))
     version.refresh_from_db()
     assert answer["Location"] == reverse("view_activity", args=[version.activity_id])
@@ -102,9 +103,9 @@ def test_page_never_changes_the_number_that_a_business_was_given(ward):
 
 def test_page_is_missing_for_who_may_not_see_it_and_forbidden_for_who_may(ward):
     for who, status, code in [
-        ("担当", "draft", 200),
-        ("課長", "draft", 200),
-        ("情報公開課", "draft", 200),
+        ("担当", "draft", 303),
+        ("課長", "draft", 303),
+        ("情報公開課", "draft", 303),
         ("担当", "registered", 403),
         ("他課の担当", "draft", 404),
         ("他課の担当", "registered", 403),

@@ -276,7 +276,7 @@ def test_the_steps_of_a_renewal_lead_to_the_sheet_that_replaced_it(ward):
         assert merged.get_absolute_url() in links
         assert not [link for link in links if link.startswith(old_form.url)]
     send(clerk, clerk.open(old_form.url), **typed)
-    (printed,) = clerk.open(merged.get_absolute_url()).root.xpath("//*[@aria-label='印刷プレビュー']")
+    (printed,) = clerk.open(merged.get_absolute_url()).root.xpath("//*[@data-sheet]")
     assert "電話番号" in words_of(printed)
     assert on(contracts.NEXT, running).clauses_signed_on.start == TODAY
 

@@ -78,7 +78,7 @@ def test_page_leads_to_the_new_draft(ward):
     answer = client.post(reverse("revise_activity", args=[version.pk]), {"reason": REASON})
     draft = ActivityVersion.objects.get(replaces=version)
     assert answer["Location"] == reverse("edit_activity", args=[draft.pk])
-    assert client.get(answer["Location"]).status_code == 200
+    assert client.get(answer["Location"])["Location"] == reverse("submit_activity", args=[draft.pk])
 
 
 def test_page_sent_twice_makes_one_draft_and_leads_to_it_twice(ward):

@@ -20,7 +20,7 @@ def test_answers_by_the_permission_table(ward):
         ("submit_activity", "draft", "他課の担当", 404),
         ("submit_activity", "draft", "監査", 403),
         ("submit_activity", "registered", "他課の担当", 403),
-        ("return_activity", "submitted", "情報公開課", 200),
+        ("return_activity", "submitted", "情報公開課", 303),
         ("return_activity", "draft", "情報公開課", 403),
         ("return_activity", "submitted", "担当", 403),
         ("register_activity", "submitted", "情報公開課", 200),
@@ -34,7 +34,7 @@ def test_answers_by_the_permission_table(ward):
         with rolled_back((action, status, who)):
             url = reverse(action, args=[ward.versions[status].pk])
             assert clients[who].get(url).status_code == code
-            assert clients[who].post(url).status_code in ({303, 422} if code == 200 else {code})
+            assert clients[who].post(url).status_code in ({303, 422} if code < 400 else {code})
 
 
 def test_is_missing_when_there_is_no_such_version(ward):

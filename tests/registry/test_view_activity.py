@@ -230,7 +230,7 @@ def test_tells_what_came_in_from_the_paper_register_with_the_name_of_the_file(wa
     assert "取込み すべての欄 理由：台帳.csv" in step
     assert "平成12年4月1日から平成20年3月31日まで" in answer.text
     mark = '<span class="chip" title="従来の台帳から移行した登録です">移行</span>'
-    assert answer.content.decode().count(mark) == 3  # the heading, two versions
+    assert answer.content.decode().count(mark) == 1
 
 
 def test_tells_what_an_import_did_to_a_standing_business(ward):

@@ -58,7 +58,7 @@ from records.proposals.services.settling import accept_proposal
 from records.proposals.services.steps import approve_proposal, request_approval, return_proposal, submit_proposal
 from records.register.services.amending import revise_record
 from records.register.services.record_ends import end_record
-from records.review.commenting import as_reason, places_of
+from records.review.commenting import places_of, reason_lines
 from records.review.services.comments import comment_on_proposal
 from records.sheets.kinds import LINKAGE, OUTSOURCING
 from records.states import Route
@@ -486,7 +486,7 @@ def returned_record(partner_name="見本農業協同組合"):
     texts = {"purpose": COMMENT, "provided_items": ANSWERED_COMMENT}
     places = [place for place in places_of(record) if place.name in texts]
     comment_on_proposal(proposal, part=record, places=places, texts=texts, actor=officer)
-    proposal = return_proposal(proposal, reason=as_reason(proposal.comments.all()), actor=officer)
+    proposal = return_proposal(proposal, reason=reason_lines(proposal.comments.all()), actor=officer)
     comment = proposal.comments.get(text=ANSWERED_COMMENT)
     filings.reply_to_comment(proposal, comment=comment.pk, reply=REPLY, actor=user("shuno-tanto"))
     return proposal

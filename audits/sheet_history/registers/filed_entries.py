@@ -10,11 +10,12 @@ from django.utils import timezone
 
 from audits.sheet_history.fields import Snapshot, TracedField, column, plain
 from audits.sheet_history.registers.base import Comment, Entry
-from audits.sheet_history.writes import read_writes
+from audits.sheet_history.writes import Write, read_writes
 from file_register.models import CellComment
 from organization import rules
 from organization.models import User
-from registry.models import CustomField, FiledVersion
+from registry.cells.states import CommentState
+from registry.models import UNDECIDED, CustomField, FiledVersion
 from registry.models.custom_fields import defined_fields
 from registry.sheet_fields import EntryField
 
@@ -45,15 +46,19 @@ class FiledEntry(Entry[Filed]):
         url = reverse(self.content_page, args=[self.pk])
         if version.valid_from and not version.in_force(timezone.localdate()):
             return f"{url}?as_of={version.valid_from}"
-        return url
+        return f"{url}?version={version.pk}" if version.status in UNDECIDED else url
 
     def comments(self) -> list[Comment]:
         sent: list[Comment] = []
-        latest: dict[int, Comment] = {}  # a later return reuses the row
+        latest: dict[int, Comment] = {}  # up to 0.8.0, a later return reused the row
+        written: dict[int, Write] = {}  # during the review, before the return told it
         for write in read_writes(CellComment.history.filter(**{f"{self.comment_column}__in": self._readable})):
             row = write.row
-            if isinstance(row, CellComment) and write.action.startswith("return_"):
-                latest[row.pk] = Comment(row.serializable_value(self.comment_column), row.cell, row.text, write)
+            if isinstance(row, CellComment) and row.state == CommentState.UNDER_REVIEW:
+                written[row.pk] = write
+            elif isinstance(row, CellComment) and write.action.startswith("return_"):
+                version = row.serializable_value(self.comment_column)
+                latest[row.pk] = Comment(version, row.cell, row.text, written.pop(row.pk, write))
                 sent.append(latest[row.pk])
             elif row.pk in latest:
                 latest[row.pk].answers.append(write)

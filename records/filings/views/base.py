@@ -8,9 +8,10 @@ from common.views import go_to
 from organization import rules
 from organization.models import User
 from records.filings.forms import CellForm
-from records.filings.margins import MarginSheet
 from records.models import Partner, Proposal
+from records.review.services.remarks import successor_grounds
 from records.sheets.kinds import kind_of
+from web.sheet_margins import read_sheet
 
 
 def filing_url(user: User, proposal: Proposal) -> str:
@@ -35,7 +36,7 @@ def question_context(asked: CellForm) -> dict[str, object]:
     record = asked.record
     label = asked.topic.label
     if not label:
-        labels = {cell.key: cell.label for cell in MarginSheet(record).sheet.cells}
+        labels = {cell.key: cell.label for cell in read_sheet(kind_of(record).sheet_code, record).cells}
         label = labels.get(asked.topic.cell, kind_of(record).label)
     return {
         "record": record,
@@ -44,6 +45,7 @@ def question_context(asked: CellForm) -> dict[str, object]:
         "entry_name": record.shown_title,
         "label": label,
         "asked": asked.page,
+        "successors": successor_grounds(record) if "grounds" in asked.page.names else [],
         "form": asked.form,
         "partners": Partner.objects.values_list("name", flat=True) if "partner_name" in asked.page.names else (),
     }

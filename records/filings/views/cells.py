@@ -12,10 +12,10 @@ from history.errors import StaleEdit
 from organization import rules
 from organization.http import SignedInRequest
 from records.filings import services
-from records.filings.comments import PlacedComment, place_comments
+from records.filings.comments import place_comments
 from records.filings.forms import CellForm
 from records.filings.links import sheet_url
-from records.filings.topics import column_of, find_topic
+from records.filings.topics import CHANGE_DAY, CHOICE, column_of, find_topic
 from records.filings.views.base import cell_url, filing_url, go_to_cell, question_context
 from records.interview.duplicates import warn_of_duplicates
 from records.interview.warnings import warn_of_sentences, warn_of_spare_sheets
@@ -25,7 +25,9 @@ from records.review.checks.running import Checked, check_file
 from records.sheets.kinds import RecordKind
 from records.sheets.stale import in_words_of
 from records.sheets.views.closing import answer_closed
+from registry.cells import views as cells
 from registry.cells.forms import ReplyForm
+from registry.cells.lines import PlacedComment
 from web.new_sections import NewSections, adds_sections
 from web.refusals import refusals_in
 from web.side_effects import side_effects_as_message
@@ -96,8 +98,11 @@ def _closed(
 
 def _open_comments(asked: CellForm, records: list[RecordVersion]) -> list[PlacedComment]:
     record = asked.record
+    topic = asked.topic
     waiting = record.proposal.comments.filter(state=CommentState.OPEN).with_subjects()
-    names = asked.topic.names(record)
+    names = {topic.cell, *topic.names(record), *(CHOICE + question.key for question in topic.questions)}
+    if topic.only:
+        names.add(CHANGE_DAY)
     own = [comment for comment in waiting if comment.is_about(record) and column_of(comment.field) in names]
     return [placed for placed in place_comments(record.proposal, records, own) if placed.is_open]
 
@@ -108,15 +113,11 @@ def _findings(proposal: Proposal, records: list[RecordVersion], code: str) -> li
     return [result for result in check_file(proposal, records).found if result.rule.code == code]
 
 
-class ReplyView(DraftFormView):
-    """修正せずに回答, to the comment `?comment=`. Its form stands on the sheet, and this page shows a refusal."""
+class ReplyView(DraftFormView, cells.ReplyView):
+    """To the comment `?comment=`."""
 
     object: Proposal
     queryset = PROPOSALS
-    form_class = ReplyForm
-    heading = "修正せずに回答"
-    submit_label = "回答を保存"
-    success_message = "コメントに回答しました。"
     part_label = "コメントへの回答"
 
     @property
@@ -126,9 +127,8 @@ class ReplyView(DraftFormView):
     def get_proposal(self) -> Proposal:
         return self.object
 
-    def get_explanation(self) -> str:
-        comment = self.object.comments.told().filter(pk=self.comment_id).first()
-        return f"{comment.place}：{comment.text}" if comment else ""
+    def get_comment(self) -> ReviewComment | None:
+        return self.object.comments.told().filter(pk=self.comment_id).first()
 
     def get_back_url(self) -> str:
         return filing_url(self.user, self.object)
@@ -138,5 +138,5 @@ class ReplyView(DraftFormView):
         return services.reply_to_comment(self.object, comment=self.comment_id, reply=reply, actor=self.user)
 
     def get_next_url(self, result: ReviewComment) -> str:
-        placed = place_comments(self.object, self.object.records(), [result])
+        placed = place_comments(self.object, [*self.object.records(), *self.object.papers.in_use()], [result])
         return self.get_back_url() + (placed[0].url if placed else "")

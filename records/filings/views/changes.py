@@ -18,9 +18,8 @@ from organization import rules
 from records.filings import services
 from records.filings.forms import ChangeForm
 from records.filings.links import question_url, sheet_url
-from records.filings.margins import MarginSheet
+from records.filings.sheets import RecordSheet
 from records.filings.topics import Topic, extension_topic, find_topic
-from records.filings.unprinted import UnprintedAnswers
 from records.filings.views.base import cell_url, go_to_cell, question_context
 from records.models import Proposal, RecordVersion
 from records.models.record_versions import under_way
@@ -96,17 +95,10 @@ class ReviseRecordView(RecordFormView):
 
     def _show_sheet(self, refusal: DomainError | None) -> HttpResponse:
         record = self.object
-        margin = MarginSheet(record)
         versions = timeline_of(record).versions(record)
-        context: dict[str, object] = {
-            "record": record,
-            "margin": margin,
-            "unprinted": UnprintedAnswers(record, [record], margin.printed),
-            "refusal": refusal,
-            "may_edit": refusal is None,
-        }
+        shown = RecordSheet(record, [record], may_edit=refusal is None, marks_change=False)
+        context: dict[str, object] = {"record": record, "shown": shown, "refusal": refusal}
         if refusal is None:
-            margin.offer_changes([record])
             coming = versions.filter(valid_from__gt=self.today, is_superseded=False).exclude(pk=record.pk)
             context["coming"] = [(version, question_url(version)) for version in coming.order_by("valid_from")]
         else:

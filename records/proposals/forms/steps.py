@@ -2,7 +2,7 @@
 
 import uuid
 from collections.abc import Iterable
-from typing import Any
+from typing import Any, NamedTuple
 
 from django import forms
 
@@ -14,6 +14,7 @@ from records.proposals.late_filings import LateFiling
 from records.proposals.services.routes import offered_routes
 from records.states import Route
 from web.forms import ECHO, StepForm, area, text_box
+from web.interview import CHIPS
 
 
 def _late_reason(**options: Any) -> forms.CharField:
@@ -78,36 +79,49 @@ class ReviseForm(ReasonForm):
     field_order = ["title", "reason"]
 
 
-_ROUTE_WORDS = {
-    Route.CONSULTATION: "諮問する。",
-    Route.REPORT: "報告する。",
-    Route.NOTIFICATION: "届出とする。",
-}
+_ROUTES = {Route.NOTIFICATION: "届出", Route.REPORT: "報告", Route.CONSULTATION: "諮問"}
 _WAY_TO_CONSULT = (
     "専門的な知見に基づく意見が特に必要な場合（法第129条）も、報告として受理します。"
     "論点は、審議会事務局が会議の次第の「論点を諮問する」で諮問します。"
 )
 
 
+class RouteRow(NamedTuple):
+    """One sheet's 手続区分. It has no `field` where only one route is open. `reason` is not repeated from above."""
+
+    label: str
+    reason: str
+    route: str
+    field: forms.BoundField | None
+
+
 class AcceptForm(WithoutFieldsForm):
     """受理: the route of each record, as the rules suggest it, with the reason; the office decides."""
 
-    def __init__(self, *args: Any, records: Iterable[RecordVersion] = (), **kwargs: Any) -> None:
+    def __init__(
+        self, *args: Any, records: Iterable[RecordVersion] = (), labels: Iterable[str] = (), **kwargs: Any
+    ) -> None:
         super().__init__(*args, **kwargs)
         self.records, self.suggested = list(records), {}
-        for record in self.records:
+        self.rows: list[RouteRow] = []
+        self.way_to_consult = ""
+        last_reason = ""
+        for record, label in zip(self.records, labels, strict=True):
             offered = offered_routes(record, record.proposal.form_date)
-            self.suggested[record] = next(iter(offered))
-            if len(offered) == 1:
-                continue  # nothing to choose
-            names_way = Route.CONSULTATION not in offered and record == self.records[-1]
-            self.fields[self._name(record)] = forms.ChoiceField(
-                label=f"{record._meta.verbose_name}「{record}」の手続区分",
-                choices=[(route.value, f"{_ROUTE_WORDS[route]} {reason}") for route, reason in offered.items()],
-                initial=next(iter(offered)),
-                help_text=_WAY_TO_CONSULT if names_way else "",
-                widget=forms.RadioSelect(attrs={"class": "boxes-v"}),
-            )
+            route = self.suggested[record] = next(iter(offered))
+            field = None
+            if len(offered) > 1:
+                self.fields[self._name(record)] = forms.ChoiceField(
+                    label=f"{label}の手続区分",
+                    choices=[(other.value, _ROUTES[other]) for other in offered],
+                    initial=route.value,
+                    widget=forms.RadioSelect(CHIPS),
+                )
+                field = self[self._name(record)]
+                self.way_to_consult = "" if Route.CONSULTATION in offered else _WAY_TO_CONSULT
+            reason = "" if offered[route] == last_reason else offered[route]
+            last_reason = offered[route]
+            self.rows.append(RouteRow(label, reason, _ROUTES[route], field))
 
     def arguments(self) -> dict[str, Any]:
         """`routes` by record."""

@@ -141,6 +141,11 @@ class EditProposalView(CommentedFormView, DraftFormView):
     def get_proposal(self) -> Proposal:
         return self.object
 
+    def get_back_url(self) -> str:
+        """`?checking=` comes from 回答の確認."""
+        records = self.object.records() if "checking" in self.request.GET else []
+        return sheet_url(records[0]) if records else super().get_back_url()
+
 
 class AddRecordView(ProposalFormView):
     form_class = AddRecordsForm

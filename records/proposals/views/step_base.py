@@ -1,34 +1,32 @@
 """The page of a proposal's step: its form beside the sheets, bound to the version of the proposal that it shows."""
 
-from collections.abc import Mapping, Sequence
 from typing import Any
 
 from django.db import transaction
 from django.db.models import QuerySet
-from django.forms import Textarea
+from django.forms import BaseForm, Textarea
 from django.http import HttpRequest, HttpResponse, HttpResponseBase
 from django.shortcuts import render
 from django.utils.functional import cached_property
 
 from common.municipality import localize
 from organization import rules
-from records.models import CommentState, Proposal, RecordVersion, ReviewComment
+from records.filings.sheets import RecordSheet
+from records.models import Proposal, RecordVersion
 from records.proposals.forms.steps import ReasonForm, WithoutFieldsForm
-from records.proposals.presenting import sheet_fragment
 from records.proposals.services.locks import file_version, require_version
-from records.review.comparing import Compared, compared
 from records.review.services import inquiries
-from records.sheets.kinds import kind_of
 from registry.coming import merge_notes
 from web import page_versions
 from web.editing import ServiceFormView
+from web.forms import StepForm
 
 
 class StepView(ServiceFormView):
     """A step on a proposal. Where the proposal's state no longer allows it, what was typed is given back (409).
 
     warns_of_inquiries  whether it names the unanswered 照会, which never block a step
-    comments, mended    of a review: what reviewers wrote, and the fields that were edited since the 差戻し
+    late_form_class     another form of its page, whose texts are given back too
     """
 
     queryset: QuerySet = Proposal.objects.select_related("department__parent")
@@ -36,8 +34,7 @@ class StepView(ServiceFormView):
     form_class: type[WithoutFieldsForm] = ReasonForm
     context_object_name = "row"
     warns_of_inquiries = False
-    comments: Sequence[ReviewComment] = ()
-    mended: Mapping[RecordVersion, Mapping[str, Compared]] = {}
+    late_form_class: type[BaseForm] = StepForm
 
     @property
     def proposal(self) -> Proposal:
@@ -66,7 +63,7 @@ class StepView(ServiceFormView):
             return self._too_late()
 
     def _too_late(self) -> HttpResponse:
-        fields = self.form_class(self.request.POST)
+        fields = [*self.form_class(self.request.POST), *self.late_form_class(self.request.POST)]
         typed = [(one.label, one.value()) for one in fields if isinstance(one.field.widget, Textarea) and one.value()]
         context = {"heading": self.title, "proposal": self.proposal, "typed": typed}
         return render(self.request, "records/late_step.html", context, status=409)
@@ -96,18 +93,5 @@ class StepView(ServiceFormView):
             "sheets": self.get_sheets(),
         }
 
-    def get_sheets(self) -> list[tuple[object, ...]]:
-        return [self._sheet(record) for record in self.records]
-
-    def _sheet(self, record: RecordVersion) -> tuple[object, ...]:
-        """As records/_step_sheets.html takes it."""
-        comparisons = [
-            ("差戻し後の修正", "差戻し時", self._fields(record, self.mended.get(record, {}))),
-            ("前回承認との比較", "前回承認", self._fields(record, compared(record))),
-        ]
-        return record, kind_of(record), sheet_fragment(record, marks_changes=True), comparisons
-
-    def _fields(self, record: RecordVersion, changes: Mapping[str, Compared]) -> list[tuple[object, ...]]:
-        """Each changed field with both texts, and the comments of the review that is under way."""
-        said = [one for one in self.comments if one.state == CommentState.UNDER_REVIEW and one.is_about(record)]
-        return [(name, both, [one for one in said if one.field == name]) for name, both in changes.items()]
+    def get_sheets(self) -> list[RecordSheet]:
+        return [RecordSheet(record, self.records) for record in self.records]

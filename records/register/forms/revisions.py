@@ -1,14 +1,11 @@
 """The beginning of a 変更: what changes, and from when."""
 
-from collections.abc import Iterable
 from typing import Any
 
 from django import forms
-from django.utils.html import format_html
 
 from records.proposals.forms.steps import ReviseForm
 from records.register.services.revisions import START_FIELDS
-from records.sheets.forms.folding import POINTED
 from records.sheets.forms.records import RecordForm
 from web.forms import day_box
 
@@ -38,15 +35,3 @@ class BeginChangeForm(ReviseForm):
     def arguments(self) -> dict[str, Any]:
         """The service's arguments."""
         return {name: value for name, value in super().arguments().items() if name != "changes"}
-
-
-def point_at(editor: RecordForm, names: Iterable[str]) -> None:
-    """Unfold and mark the fields that the user said would change."""
-    pointed = set(names)
-    if "period_to" in pointed and getattr(editor.instance, "contract_to", None):
-        pointed.add("contract_to")
-    for name in pointed & set(editor.fields):
-        field = editor.fields[name]
-        field.widget.attrs[POINTED] = True
-        label = format_html('<strong class="chip c-warn">{}</strong> ', "変更する項目")
-        field.help_text = f"{label}{field.help_text}"

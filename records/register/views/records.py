@@ -11,6 +11,7 @@ from django.shortcuts import render
 from django.urls import reverse
 from django.utils import timezone
 
+from common.views import as_of
 from history import changes
 from history.conflicts import Difference
 from history.errors import StaleEdit
@@ -26,9 +27,10 @@ from records.misfits import ChangedFacts
 from records.models import OutsourcingVersion, RecordVersion
 from records.proposals import mentions
 from records.proposals.late_filings import late_filing
-from records.proposals.presenting import print_changes, row_tables, sheet_fragment
+from records.proposals.presenting import print_changes
 from records.proposals.services.conditions import conditions_on
 from records.proposals.views.base import RecordFormView, records_of
+from records.register.entry_sheet import entry_sheet
 from records.register.errata import errata
 from records.register.impact import partner_slug
 from records.register.present_names import name_changes
@@ -49,12 +51,14 @@ from web.editing import ActionView
 
 
 def view_record(request: HttpRequest, kind: RecordKind, pk: int) -> HttpResponse:
-    """記録票; `?changes=1` marks what a 変更 changes."""
+    """記録票; `?changes=1` marks what a 変更 changes, and `?as_of=` shows the version of that day."""
     today = timezone.localdate()
     versions = visible_versions(request.user, kind, pk, today)
     if pk not in versions:
         raise Http404
-    record = versions[pk]
+    asked = as_of(request)
+    has_day = bool(request.GET.get("as_of")) and not asked.error
+    record = next((version for version in versions.values() if has_day and version.in_force(asked.day)), versions[pk])
     marks = request.GET.get("changes") == "1"
     history = Story(versions.values())
     entries = changes.entries([record])
@@ -71,14 +75,18 @@ def view_record(request: HttpRequest, kind: RecordKind, pk: int) -> HttpResponse
     missing, to_complete = _blanks(record, cast(list[RecordVersion], history.versions))
     if to_complete and to_complete != record and rules.may_on(request.user, "complete_record", to_complete):
         allowed = allowed | {"complete_record"}
+    may_confirm = not record.is_end and "confirm_data_categories" in allowed
+    confirm_url = reverse("confirm_data_categories", args=[kind, record.pk]) if may_confirm else ""
     context = {
         "record": record,
+        "as_of": asked,
+        "has_day": has_day,
+        "is_in_force": record.in_force(asked.day),
         "kind": kind,
         "current": current_version(record),
-        "fragment": sheet_fragment(record, marks_changes=marks),
+        "entry": entry_sheet(record, history.numbered, marks_change=marks, confirm_url=confirm_url),
         "marks": marks,
         "partner_slug": partner_slug(kind),
-        "row_tables": row_tables(record),
         "scheduled": scheduled_for(record, cast(list[RecordVersion], history.versions), today),
         "misfits": found,
         "changed_facts": changed[0].fact if changed else [],
@@ -88,7 +96,6 @@ def view_record(request: HttpRequest, kind: RecordKind, pk: int) -> HttpResponse
         "remarks": remarks(record),
         "conditions": [(*one, rules.may_on(request.user, "view_proposal", one[0])) for one in conditions_on(record)],
         "mentions": mentions.shown_on_record(request.user, record),
-        "chapters": history.numbered,
         "errata": errata(entries, kind.box_labels),
         "late": late_filing(record.proposal, [record]),
         "name_changes": name_changes(record),
@@ -96,7 +103,7 @@ def view_record(request: HttpRequest, kind: RecordKind, pk: int) -> HttpResponse
         "menu": _menu(request.user, record, history.versions, allowed, undos, today),
         "corrections": [("正誤を登録", reverse("correct_record", args=[kind, record.pk]))] if may_correct else [],
         "contract_fields": _contract_fields(record) if "record_contract" in allowed else {},
-        "may_confirm": not record.is_end and "confirm_data_categories" in allowed,
+        "confirm_url": confirm_url,
         "may_complete": to_complete is not None and "complete_record" in allowed,
         "missing": missing,
         "to_complete": to_complete,

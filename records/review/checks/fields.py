@@ -7,6 +7,8 @@ from records.sheets.kinds import kind_of
 
 # The services refuse in sentences. The first entry whose words occur, and whose field the sheet has, holds.
 _SUBJECTS = (
+    ("要配慮個人情報は", "sensitive_data"),
+    ("特定個人情報は「", "number_data"),
     ("契約期間", "contract_to"),
     ("再委託", "subcontracts"),
     ("経由する外部委託", "over_outsourcing"),

@@ -18,7 +18,7 @@ from records.review.checks.comparing import comparisons
 from records.review.checks.fields import field_of_problem, start_field
 from records.review.checks.reading import Facet, Reading, folded
 from records.review.checks.words import is_public_body
-from records.review.services.completeness import missing_fields, missing_labels
+from records.review.services.completeness import NO_NUMBER, lacks_number, missing_fields, missing_labels
 from records.review.services.contradictions import contradictions
 from records.review.services.remarks import remarks
 from records.sheets.kinds import LINKAGE, kind_of, sheet_name
@@ -141,6 +141,8 @@ def _of_activity(side: _Business, registered: dict[int, list[ActivityVersion]]) 
         else:
             yield f"{side.words}が選択されていません。業務登録番号は、効力が生じるまでに必要です。"
         return
+    if side.is_own and lacks_number(side.record):
+        yield NO_NUMBER
     first, end = kind_of(side.record).period(side.record)
     versions = registered.get(side.activity_id, [])
     standing = versions if first is None else [version for version in versions if version.in_force(first)]

@@ -11,7 +11,7 @@ from records.models import Paper, RecordVersion
 from records.review.checks.base import UNWRITTEN
 from records.review.checks.parts import PARTS, Part, request_for
 from records.review.checks.reading import Facet, PaperReading, Reading, field_name, section_key
-from records.review.checks.running import Checked, Checks
+from records.review.checks.running import Checked
 from records.sheets.kinds import kind_of, sheet_name
 
 # In place of a field: a sheet's 特記事項 are attached on a page of their own.
@@ -81,20 +81,6 @@ def places(result: Checked, reading: Reading, *, may_edit: bool) -> list[Place]:
     if may_edit and not found:
         return [Place("記録票を追加", "", reverse("add_record", args=[reading.proposal.pk]))]
     return list(found.values())
-
-
-def by_finding(checks: Checks) -> list[tuple[Checked, list[Place]]]:
-    """Return what is open with its places. What a sheet can settle is not listed for a paper again."""
-    found = []
-    papers = {reverse("edit_paper", args=[one.paper.pk]) for one in checks.reading.papers}
-    for result in [*checks.stops, *checks.open]:
-        every = places(result, checks.reading, may_edit=True)
-        shown = [place for place in every if place.url.partition("#")[0] not in papers] or every
-        if not result.is_stop and len({place.name for place in shown}) == 1:
-            shown = shown[:1]  # the next place is offered once the first is settled
-        if shown:
-            found.append((result, shown))
-    return found
 
 
 def _of_paper(result: Checked, paper: PaperReading) -> Iterator[Note]:

@@ -125,12 +125,6 @@ def check_reading(reading: Reading) -> Checks:
     return Checks(reading, [_checked(rule, reading, answers.get(rule.code)) for rule in asking])
 
 
-def check_texts(reading: Reading) -> Checks:
-    """Those rules that need no query, of a file that has no answers."""
-    asking = [rule for rule in RULES.values() if rule.asks(reading) and not rule.reads_register]
-    return Checks(reading, [_checked(rule, reading, None) for rule in asking])
-
-
 def _checked(rule: Rule, reading: Reading, row: CheckAnswer | None) -> Checked:
     finding = finding_of(rule, reading) if rule.asks(reading) else None
     answer = None if row is None or row.is_taken_back else row

@@ -7,10 +7,9 @@ from django import forms
 from django.forms.boundfield import BoundField
 
 from common.forms import WardForm
-from common.validators import reason_text
 from records.models import CommentState, ReviewComment
 from records.review.services.comments import Place
-from web.forms import area
+from web.forms import text_box
 
 ANSWER = "answer_"  # begins the name of a tick box; the number of its comment follows
 
@@ -21,11 +20,7 @@ class CommentsForm(WardForm):
     def __init__(self, *args: Any, places: Iterable[Place], **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
         for place in places:
-            box = area(2)
-            box.attrs["data-box"] = place.box
-            self.fields[place.name] = forms.CharField(
-                label=f"{place.label}へのコメント", required=False, widget=box, validators=[reason_text]
-            )
+            self.fields[place.name] = text_box(f"{place.label}へのコメント", 2, required=False)
         self.optional_notes = dict.fromkeys(self.fields, "")
 
 

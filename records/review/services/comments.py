@@ -5,25 +5,25 @@ from contextlib import contextmanager
 from typing import NamedTuple
 
 from django.db import transaction
-from django.utils import timezone
 
-from history.writing import Actor
+from history.writing import Actor, Write
 from organization.locks import locked
 from organization.models import User
 from records.models import CommentState, Paper, Proposal, RecordVersion, ReviewComment
 from records.models.about import column_of
 from records.states import UNDER_REVIEW, Status
+from registry.cells import services as cells
 
 Part = RecordVersion | Paper | Proposal
 
 
 class Place(NamedTuple):
-    """らん: a field of a part of a file as its editor has it, what stands in it, and the box of the paper for it."""
+    """らん: a field of a part of a file as its editor has it, and what stands in it."""
 
     name: str
     label: str
     text: str
-    box: str
+    box: str = ""  # unused; released callers pass it
 
 
 @transaction.atomic
@@ -42,9 +42,8 @@ def comment_on_proposal(
         comment = standing.get(place.name) or ReviewComment(
             proposal=proposal, field=place.name, written_by=actor, **about
         )
-        if comment.text != texts[place.name]:
-            comment.place, comment.wording, comment.text = place.label, place.text, texts[place.name]
-            comment.store_as(actor, action="comment_on_proposal", written_on=timezone.localdate())
+        about_place = {"place": place.label, "wording": place.text}
+        cells.write_comment(comment, text=texts[place.name], actor=actor, action="comment_on_proposal", **about_place)
 
 
 def end_review(proposal: Proposal, status: Status, *, actor: Actor, action: str, reason: str) -> None:
@@ -52,11 +51,9 @@ def end_review(proposal: Proposal, status: Status, *, actor: Actor, action: str,
 
     Of a file that comes back they are to be seen to; of one that goes on they are kept.
     """
-    if proposal.status not in UNDER_REVIEW:
-        return
-    for comment in proposal.comments.filter(state=CommentState.UNDER_REVIEW).exclude(text=""):
-        comment.state = CommentState.OPEN if status == Status.DRAFT else CommentState.KEPT
-        comment.save_as(actor, action=action, reason=reason)
+    if proposal.status in UNDER_REVIEW:
+        fresh = proposal.comments.filter(state=CommentState.UNDER_REVIEW)
+        cells.end_review(fresh, Write(actor, action, reason), is_returned=status == Status.DRAFT)
 
 
 @contextmanager

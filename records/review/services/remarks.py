@@ -11,6 +11,7 @@ from records.interview.script import questions
 from records.models import ActGround, RecordVersion
 from records.models.parts import WithPartner
 from records.register.services.validity import is_barred
+from records.sheets.data_categories import NUMBER_WORDS, SENSITIVE_WORDS, UNCONFIRMED, items_of
 from records.sheets.kinds import is_judged_by_act, kind_of
 from records.sheets.legal_grounds import (
     BETWEEN_ORGANS,
@@ -28,6 +29,8 @@ def remarks(record: RecordVersion) -> list[str]:
     """Sentences to be shown beside the sheet."""
     found = [*_withdrawn_consent(record), *_late_documents(record), *_of_the_grounds(record)]
     found += copied_term_remarks(record)
+    if record.status in UNDECIDED and record.valid_from is None and not record.is_end:
+        found += _denied_categories(record)
     if isinstance(record, WithPartner) and record.partner_is_open:
         found.append("相手方が未定です。決定後に、変更の案件を作成してください。")
     if getattr(record, "subcontracts", None) and questions()["subcontracting"].answer(record) == ["forbidden"]:
@@ -43,6 +46,19 @@ def successor_grounds(record: RecordVersion) -> list[Successor]:
     found = successors(record.grounds, kind.act_grounds)
     # They are all of 法第69条, which does not hold for every record.
     return found if found and open_families(record)[0].grounds == kind.act_grounds else []
+
+
+def _denied_categories(record: RecordVersion) -> Iterator[str]:
+    """Name a word among the items that speaks against 含まない."""
+    denied = {}
+    if record.sensitive_data != "yes":
+        denied["sensitive_data"] = SENSITIVE_WORDS
+    if not record.has_number_data:
+        denied["number_data"] = NUMBER_WORDS
+    for name, words in denied.items():
+        if hit := words.search(items_of(record)):
+            answer = "含まない" if getattr(record, name) else UNCONFIRMED
+            yield f"項目に「{hit[0]}」がありますが、{kind_of(record).label_of(name)}は「{answer}」です。"
 
 
 def _withdrawn_consent(record: RecordVersion) -> Iterator[str]:

@@ -9,6 +9,7 @@ from django.utils import timezone
 
 from common.text import row_number
 from common.views import go_to
+from records.models import RecordVersion
 from records.proposals.progress import editor_url
 from records.review import examples
 from records.review.aids import Aids
@@ -37,7 +38,7 @@ def answer_aid_button(request: Any, row: Any, form: Any, names: Any) -> HttpResp
     """Buffer what is typed, with the chosen example behind it, and open the editor at that field."""
     typed = request.POST.copy()
     name, _, source = (typed.get("example") or typed.get("aids", "")).partition(":")
-    if source and name in getattr(form, "with_examples", ()):
+    if source and isinstance(row, RecordVersion) and name in examples.FIELDS and name in form.fields:
         if text := examples.text_of(request.user, row, name, row_number(source)):
             typed[name] = "\n".join(filter(None, [typed.get(name, "").rstrip(), text]))
         else:

@@ -3,7 +3,6 @@
 from django import forms
 
 from records.models import LinkageVersion
-from records.sheets.forms.folding import BUSINESS, Fold
 from records.sheets.forms.parts import PARTNER_HELP, OutsourcingField
 from records.sheets.forms.records import NUMBER_BOX, NUMBER_NOTE, RecordForm, date_boxes, typed_fields
 from records.sheets.kinds import LINKAGE
@@ -19,14 +18,6 @@ class LinkageForm(RecordForm):
         "changed_on": "変更の場合のみ",
         "linked_until": "終期を定める場合のみ",
     }
-    with_examples = ("purpose", "linkage_form")
-    folds = (
-        BUSINESS,
-        Fold("結合の末日・変更年月日", ("linked_until", "continuing_clause", "changed_on")),
-        Fold("他の事業者などを経由する場合", ("onward_partners", "over_outsourcing")),
-        Fold("事務処理の流れ・根拠文書", ("flow_steps", "ground_documents")),
-    )
-
     over_outsourcing = OutsourcingField(
         label="経由する外部委託",
         required=False,

@@ -7,9 +7,7 @@ from django.utils import timezone
 
 from organization.models import Department
 from records.models import OutOfPurposeUseVersion
-from records.sheets.forms.folding import BUSINESS, Fold
 from records.sheets.forms.parts import (
-    CRITERIA,
     GROUND_HELP,
     GROUND_NOTES,
     GROUND_WIDGETS,
@@ -34,12 +32,6 @@ class OutOfPurposeForm(PeriodForm, GroundsForm, RecordForm):
         PERIOD_NOTES
         | GROUND_NOTES
         | {"activity_number": NUMBER_NOTE, "providing_department_name": "空欄の場合は、選択した課の名称になります"}
-    )
-    folds = (
-        BUSINESS,
-        Fold("期間を定めない場合", ("continues_from",)),
-        CRITERIA,
-        Fold("根拠文書", ("ground_documents",)),
     )
 
     class Meta:

@@ -10,17 +10,11 @@ from records.interview import stored
 from records.interview.script import questions
 from records.models import OutsourcingVersion
 from records.models.outsourcings import Arrangement
-from records.sheets.forms.folding import BUSINESS, Fold
-from records.sheets.forms.parts import OPEN_ENDED, PARTNER_HELP, PERIOD_HELP, PERIOD_NOTES, PeriodForm
+from records.sheets.forms.parts import PARTNER_HELP, PERIOD_HELP, PERIOD_NOTES, PeriodForm
 from records.sheets.forms.records import NUMBER_BOX, NUMBER_NOTE, RecordForm, date_boxes, typed_fields
 from records.sheets.kinds import OUTSOURCING
 from web.forms import area
 from web.interview import CHIPS
-
-_CONTRACT = (
-    "contract_number", "contract_from", "contract_to", "contract_renewal", "contract_method", "clauses_signed_on",
-    "return_certificate_on",
-)  # fmt: skip
 
 
 class OutsourcingForm(PeriodForm, RecordForm):
@@ -28,15 +22,6 @@ class OutsourcingForm(PeriodForm, RecordForm):
 
     needed = frozenset(OUTSOURCING.required)
     optional_notes = PERIOD_NOTES | {"activity_number": NUMBER_NOTE}
-    with_examples = ("purpose", "work", "protection")
-    folds = (
-        BUSINESS,
-        Fold("再委託・その先の提供先がある場合", ("onward_partners", "subcontracts")),
-        OPEN_ENDED,
-        Fold("記録媒体・事務処理の流れ・根拠文書", ("media", "flow_steps", "ground_documents")),
-        Fold("契約の方法・期間", _CONTRACT),
-    )
-
     arrangement = forms.ChoiceField(
         label=OUTSOURCING.label_of("arrangement"),
         choices=Arrangement.choices,

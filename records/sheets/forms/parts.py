@@ -9,7 +9,6 @@ from django.db.models import Q
 from common.last_days import last_day_text
 from common.wareki import format_date
 from records.models import Criterion, Ground, Outsourcing, OutsourcingVersion, UseForm
-from records.sheets.forms.folding import Fold
 from records.sheets.kinds import is_judged_by_act, kind_of
 from records.sheets.legal_grounds import TO_THE_ASSEMBLY, families_by_body, families_of_kind, number_family
 from records.sheets.regimes import CRITERIA_CLOSED
@@ -33,8 +32,6 @@ PARTNER_HELP = {
     "onward_partners": "相手方から更に別の者に渡る場合",
     "ground_documents": "発出元、文書番号、日付などを、受領した文書のとおりに入力します。",
 }
-OPEN_ENDED = Fold("期間を定めない場合・次年度以降も続く場合", ("continues_from", "continuing_clause"))
-CRITERIA = Fold("事前一括承認基準（旧条例）による場合", ("criterion", "applied_on"))
 
 
 class GroupedBoxes(forms.CheckboxSelectMultiple):
@@ -121,8 +118,6 @@ class PeriodForm(forms.ModelForm):
 class GroundsForm(forms.ModelForm):
     """種別・根拠・形態: the boxes of both regimes, those that hold for this record first."""
 
-    asked_as = {"criterion_type": "criterion"}
-
     kinds = forms.MultipleChoiceField(
         label="保有個人情報の記録の種別", choices=ItemKind.choices, widget=forms.CheckboxSelectMultiple, required=False
     )
@@ -164,11 +159,6 @@ class GroundsForm(forms.ModelForm):
         """The service's `values`: the figures of the 類型 chosen, as the sheet prints them."""
         values = {name: self.cleaned_data[name] for name in self._meta.fields if name != "criterion"}
         return values | criterion_figures(self.cleaned_data["criterion"])
-
-    def complete(self, draft: Any) -> None:
-        """The figures of the 類型 chosen, for the preview."""
-        for name, figure in criterion_figures(self.cleaned_data.get("criterion")).items():
-            setattr(draft, name, figure)
 
 
 def _choices(grounds: Iterable[Any]) -> list[tuple[str, str]]:

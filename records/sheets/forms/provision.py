@@ -6,13 +6,10 @@ from django import forms
 
 from records.models import ProvisionVersion
 from records.models.grounds import ForeignBasis
-from records.sheets.forms.folding import BUSINESS, Fold
 from records.sheets.forms.parts import (
-    CRITERIA,
     GROUND_HELP,
     GROUND_NOTES,
     GROUND_WIDGETS,
-    OPEN_ENDED,
     PARTNER_HELP,
     PERIOD_HELP,
     PERIOD_NOTES,
@@ -38,15 +35,6 @@ class ProvisionForm(PeriodForm, GroundsForm, RecordForm):
             "foreign_basis": "提供先が外国にある場合",
             "foreign_information": "本人の同意による場合",
         }
-    )
-    with_examples = ("purpose", "demanded_measures")
-    folds = (
-        BUSINESS,
-        Fold("その先の提供先がある場合", ("onward_partners",)),
-        OPEN_ENDED,
-        CRITERIA,
-        Fold("提供先が外国にある場合", ("foreign_country", "foreign_basis", "foreign_information")),
-        Fold("事務処理の流れ・根拠文書", ("flow_steps", "ground_documents")),
     )
 
     class Meta:

@@ -14,7 +14,6 @@ from records.models import RecordVersion
 from records.proposals.wording import reworded
 from records.sheets import sharing
 from records.sheets.forms.data_categories import ask_for_categories
-from records.sheets.forms.folding import Fold
 from records.sheets.kinds import RecordKind, kind_of
 from records.sheets.kinds.base import find_activity
 from registry.forms import checked_number
@@ -51,13 +50,6 @@ class RecordForm(WardModelForm):
 
     lock = forms.IntegerField(label="保存回数", widget=forms.HiddenInput)
 
-    # The field that asks for what stands under another name in the row.
-    asked_as: dict[str, str] = {}
-    # What the editor folds away.
-    folds: tuple[Fold, ...] = ()
-    # The fields for which the editor offers the wording of similar records.
-    with_examples: tuple[str, ...] = ("purpose",)
-
     def __init__(
         self, *args: Any, siblings: Mapping[int, RecordVersion] | None = None, asks_reason: bool = False, **kwargs: Any
     ) -> None:
@@ -66,14 +58,9 @@ class RecordForm(WardModelForm):
         for field in self.fields.values():
             field.help_text = reworded(str(field.help_text))
         ask_for_categories(self)
-        self.boxes = {declared.name: declared.place or declared.cell for declared in kind_of(self.instance).fields}
         if asks_reason:
             self.fields["reason"] = forms.CharField(label="正誤の理由", widget=area(3), validators=[reason_text])
             self.fields["evidence"] = evidence_field()
-        for name, box in self.boxes.items():
-            asked = self.field_of(name)
-            if asked != box and asked in self.fields:
-                self.fields[asked].widget.attrs["data-box"] = box
         if siblings:
             self._offer_same_for_all(siblings)
 
@@ -114,14 +101,6 @@ class RecordForm(WardModelForm):
         """The fields that are asked for at a later stage than the draft."""
         return ()
 
-    def box_of(self, name: str) -> str:
-        """The box of the sheet that shows the field `name`; empty when none does."""
-        return self.boxes.get(name, name)
-
-    def field_of(self, name: str) -> str:
-        """The field that asks for the column `name`."""
-        return self.asked_as.get(name, name)
-
     @property
     def input_names(self) -> list[str]:
         """The names under which a browser sends the form."""
@@ -155,9 +134,6 @@ class RecordForm(WardModelForm):
     def answers(self) -> Stored | None:
         """Return the interview's choices, where this form changes one of them."""
         return None
-
-    def complete(self, draft: RecordVersion) -> None:
-        """Set in `draft` what follows from the fields that were typed, for the preview."""
 
 
 def locks_text(records: Iterable[RecordVersion]) -> str:

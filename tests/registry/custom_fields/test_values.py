@@ -22,6 +22,7 @@ from registry.coming import merge_notes
 from registry.procedure import filings
 from registry.procedure.steps import Incomplete
 from tests.audits.sheet_history.pages import HistoryPage
+from tests.editors import with_unsaved_input
 from tests.ending import end_transaction
 from tests.file_register import factories as files
 from tests.organization.factories import person
@@ -100,10 +101,11 @@ def test_only_a_post_that_knows_a_field_empties_it(kind, office):
     values = {text.name: "見本条例", single.name: "c1", multiple.name: ["c1", "c3"]}
     draft = kind.draft(**values)
     editor = url("edit", kind, draft)
-    late = served(office.get(editor))
+    late = served(with_unsaved_input(office, editor))
 
     assert office.post(editor, kind.form_data(lock=draft.lock, name="別の名称")).status_code == 303
     assert stored(draft) == values
+    with_unsaved_input(office, editor)
     assert send(office, editor, **{single.name: "", multiple.name: []}).status_code == 303
     assert stored(draft) == {text.name: "見本条例"}
     conflicts = office.post(editor, late).context["differences"]
@@ -125,7 +127,7 @@ def test_changes_and_corrections_merge_field_by_field(kind, office):
 
     filings.register(submit(later, {single.name: "c2"}), on=later, actor=SYSTEM)
     change = submit(soon, {multiple.name: []})
-    (difference,) = filings.summaries([change])[0]["differences"]
+    (difference,) = office.get(filings.page_of(change)).context["page"].differences
     assert (difference.label, difference.before, difference.after) == ("廃棄方法", "裁断", "")
     assert "「廃棄方法」は、その日以後も" in next(merge_notes([change]))[1]
     filings.register(change, on=soon, actor=SYSTEM)
@@ -137,7 +139,7 @@ def test_changes_and_corrections_merge_field_by_field(kind, office):
         {text.name: "見本条例", single.name: "c2"},
     ]
     then = html.fromstring(office.get(filings.page_of(first), {"as_of": later}).text)
-    assert then.xpath("normalize-space(//dt[.='保存期間（庁内用）']/following-sibling::dd)") == "10年"
+    assert then.xpath(f"normalize-space(//*[@id='cell-{single.name}']/td)") == "10年"
     history = HistoryPage(office, reverse(f"{kind.route}_history", args=[getattr(first, kind.register).pk])).on(later)
     assert (history.cell(single.name).added, history.cell(text.name).added) == (["10年"], ["見本"])
 
@@ -171,7 +173,7 @@ def test_renaming_and_retiring_lose_no_value_and_change_no_registered_sheet(kind
 
     assert "保存期間" in sheet
     assert sheet_html(kind.sheet, version) == sheet
-    fresh = office.get(url("edit", kind, kind.draft())).context["form"].fields
+    fresh = with_unsaved_input(office, url("edit", kind, kind.draft())).context["form"].fields
     assert text.name not in fresh
     assert [label for _, label in fresh[single.name].choices] == ["未記入", "10年", "長期"]
     assert office.get(reverse("search"), {"q": "五年"}).context["found"].total == 1
@@ -281,6 +283,7 @@ def test_labels_hints_choices_and_values_stay_text(kind, office):
         f"{reverse('search')}?q=100", reverse("master_rows", args=["custom-fields"]),
         reverse("edit_master", args=["custom-fields", multiple.pk]),
     ]  # fmt: skip
+    with_unsaved_input(office, url("edit", kind, draft))
     refused = send(office, url("edit", kind, draft), **{text.name: "長" * (MAX_TEXT + 1), multiple.name: "c9"})
 
     assert refused.status_code == 422
@@ -295,7 +298,8 @@ def test_labels_hints_choices_and_values_stay_text(kind, office):
 def test_the_page_and_the_sheet_mark_an_internal_field(kind, office):
     field = custom_field(kind.register)
     version = kind.registered(**{field.name: "見本条例"})
-    assert "根拠法令（庁内用）" in office.get(filings.page_of(version)).text
+    row = html.fromstring(office.get(filings.page_of(version)).text).get_element_by_id(f"cell-{field.name}")
+    assert "根拠法令（庁内用）" in "".join(row.text_content().split())
     assert "庁内用" in sheet_html(kind.sheet, version)
 
     field.store_as(SYSTEM, action="load_demo", is_public=True)

@@ -1,0 +1,49 @@
+"""One version of an entry on its own page."""
+
+from collections.abc import Sequence
+from dataclasses import dataclass, field
+from typing import NamedTuple
+
+from history.stories import Chapter
+from history.versions import VersionModel
+from registry.cells.lines import SheetLine
+from web.sheet_margins import SheetCells, read_sheet
+
+
+class RowTable(NamedTuple):
+    """Numbered rows, such as 事務処理の流れ."""
+
+    label: str
+    columns: list[str]
+    rows: list[list[str]]
+
+
+@dataclass
+class EntrySheet:
+    """`sheet` is None for a version that is older than the form, or has no layout. `answers` are not printed."""
+
+    version: VersionModel
+    chapters: Sequence[Chapter]
+    sheet: SheetCells | None = None
+    lines: list[SheetLine] = field(default_factory=list)
+    answers: list[SheetLine] = field(default_factory=list)
+    tables: list[RowTable] = field(default_factory=list)
+
+    @property
+    def chapter(self) -> Chapter | None:
+        return next((chapter for chapter in self.chapters if chapter.version == self.version), None)
+
+    def read(self, code: str, baseline: VersionModel | None) -> None:
+        """Mark what differs from `baseline`. Raises NoLayout."""
+        self.sheet = read_sheet(code, self.version, baseline)
+        self.lines = [SheetLine(cell.key, cell.label, cell.text, cell) for cell in self.sheet.cells]
+        if baseline:
+            note_earlier(self.lines, "変更前", read_sheet(code, baseline))
+
+
+def note_earlier(lines: Sequence[SheetLine], label: str, earlier: SheetCells) -> None:
+    """Give each changed cell its former text, since words that were taken out leave no mark."""
+    texts = {cell.key: cell.text for cell in earlier.cells}
+    for line in lines:
+        if texts.get(line.key, "") != line.text:
+            line.earlier.append((label, texts.get(line.key, "")))

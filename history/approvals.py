@@ -10,6 +10,7 @@ from history.models import TrackedModel
 Line = tuple[str, str]
 Row = TypeVar("Row", bound=TrackedModel)
 SIGNATURES = ("提出者", "課長の承認")
+LAST_RETURN = "前回の差戻し"
 _TOLD = ("action", "actor_name", "history_date", "history_change_reason")
 
 
@@ -53,7 +54,7 @@ def approval_lines(
     for action, name, when, reason in writes.values_list(*_TOLD):
         text = f"{name}（{moment_text(when)}）\n{_typed(action, reason)}".strip()  # the reason names a 決裁 on paper
         if action in returns:
-            return [*lines, ("前回の差戻し", text)]
+            return [*lines, (LAST_RETURN, text)]
         if action == approves:
             approval = text
         elif not lines:

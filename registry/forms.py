@@ -168,8 +168,8 @@ class FilingRegistrationForm(RegistrationForm):
     field_order = ["number"]
     optional_notes = {"number": "未定の場合は空欄"}
 
-    def __init__(self, *args: Any, version: Any, **kwargs: Any) -> None:
-        self.parts = filings.parts_of(version)
+    def __init__(self, *args: Any, version: Any, parts: Any = None, **kwargs: Any) -> None:
+        self.parts = parts or filings.parts_of(version)
         if version.status == ActivityStatus.SUBMITTED and self.parts[0].status != version.status:
             self.parts = [version]
         lead, today = self.parts[0], timezone.localdate()

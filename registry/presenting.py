@@ -14,7 +14,7 @@ from printing.errors import NoLayout
 from registry import links, sheets
 from registry.cells.lines import SheetLine
 from registry.corrections import ACTIVITIES
-from registry.models import Activity, ActivityTransfer, ActivityVersion
+from registry.models import Activity, ActivityTransfer, ActivityVersion, CustomField
 from registry.plans.menu import change_menu
 from registry.plans.services import of_entry
 from registry.procedure import filings
@@ -94,8 +94,9 @@ def visible_versions(user: User, activity: Activity) -> QuerySet:
     rows = rows.annotate(
         has_transfers=Exists(ActivityTransfer.objects.filter(activity=activity)),
         has_plan_changes=Exists(of_entry(ActivityVersion(activity=activity))),
+        has_custom_fields=Exists(CustomField.objects.all()),
     )
-    return rows.select_related("activity").prefetch_related("collecting_forms")
+    return rows.prefetch_related("collecting_forms")
 
 
 def story(user: User, activity: Activity) -> Story:

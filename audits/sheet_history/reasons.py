@@ -55,7 +55,7 @@ class Reasons:
         return next((write for write in returns if write.when >= comment.written.when), None)
 
     def _is_about(self, comment: Comment, field: TracedField) -> bool:
-        if comment.place == field.name:
+        if field.name in (comment.place, *comment.fields):
             return True
         return bool(field.cell) and self._cells.get(comment.place, comment.place) == field.cell
 

@@ -17,13 +17,13 @@ from file_register.interview.facts import Version
 from file_register.interview.shared_answers import visible_relatives
 from file_register.interview.steps import ACTIVITY, FILE, REPEATED, check_url, label_of, pages_of, steps_of, url_for
 from file_register.interview.views import VersionView
-from file_register.models import CellComment
 from history import conflicts
 from history.errors import DomainError
 from registry import impact_paper
 from registry.cells import views
 from registry.cells.forms import take_lock_of
 from registry.cells.guards import OtherVersion
+from registry.cells.states import Comment
 from registry.forms import ActivityForm
 from registry.impact_subjects import of_activity
 from registry.models import UNDECIDED, ActivityStatus, ActivityVersion
@@ -90,7 +90,7 @@ class ReplyView(views.ReplyView):
         self.comment = comment
         return version
 
-    def get_comment(self) -> CellComment:
+    def get_comment(self) -> Comment:
         return self.comment
 
     def get_breadcrumbs(self) -> list[str]:

@@ -78,6 +78,8 @@ def files_of(activities: Iterable[int]) -> list[PersonalFileVersion]:
     rows = PersonalFileVersion.objects.filter(is_published_copy=False)
     linked = rows.filter(activity_links__activity__in=list(activities), activity_links__is_linked=True)
     serving = set(linked.values_list("pk", flat=True))
+    if not serving:
+        return []
     found = current(rows.filter(file__in=linked.values("file")), "file_id")
     return sorted((one for one in found if one.pk in serving), key=lambda one: one.file_id)
 

@@ -21,11 +21,12 @@ from file_register.interview.findings import findings_of
 from file_register.interview.services import may_change
 from file_register.interview.steps import ACTIVITY, Kind, kind_of, url_for
 from file_register.models import PersonalFileVersion
-from history.approvals import Line, approval_lines, as_returned, change_reasons
+from history.approvals import LAST_RETURN, Line, approval_lines, as_returned, change_reasons
 from organization import rules
 from organization.http import SignedInRequest
 from organization.paper_approvals import PaperApprovalMissing, works_alone
 from registry.cells.filing import Filing
+from registry.cells.forms import ReviewForm
 from registry.cells.lines import PlacedComment, SheetLine
 from registry.cells.states import SEE_COMMENTS
 from registry.cells.views import ReviewView
@@ -40,6 +41,7 @@ from registry.procedure.views import handed_on_message, links_to, registered_mes
 from registry.views import ending_context
 from web.editing import ServiceFormView
 from web.forms import StepForm
+from web.late_steps import MovedFiling, answer_late
 from web.paper_approvals import PaperApprovalForm
 
 
@@ -82,7 +84,9 @@ class FilingView(ServiceFormView):
         """A file that was drafted later may be a step behind its activity, and is then only read."""
         parts = self.parts
         is_review = self.object.status in HANDED_ON
-        returned = as_returned(parts, [filings.action(part, "send_back") for part in parts]) if is_review else {}
+        submission = self.get_submission()
+        was_returned = is_review and LAST_RETURN in dict(submission)
+        returned = as_returned(parts, [filings.action(part, "send_back") for part in parts]) if was_returned else {}
         sheets = []
         comments: list[PlacedComment] = []
         for part in parts:
@@ -95,7 +99,7 @@ class FilingView(ServiceFormView):
             sheets,
             comments=comments,
             findings=list(findings_of(parts, comments)),
-            submission=self.get_submission(),
+            submission=submission,
             tab=self.request.GET.get("sheet", ""),
             default=tab_of(self.object),
         )
@@ -198,6 +202,20 @@ class FilingReviewView(FilingView, ReviewView):
     def review_route(self) -> str:  # type: ignore[override]
         return f"review_{self.kind.code}"
 
+    def dispatch(self, request: HttpRequest, *args: builtins.object, **kwargs: builtins.object) -> HttpResponseBase:
+        """A colleague may have ended the review while a comment or a reason was being typed."""
+        try:
+            return super().dispatch(request, *args, **kwargs)
+        except rules.NotPermitted:
+            version = self.kind.model.objects.get(pk=self.kwargs["pk"])
+            is_from_page = "return_reason" in request.POST
+            if not (is_from_page and rules.is_refused_by_state(self.user, self.url_name, version)):
+                raise
+            filing = MovedFiling(
+                self.kind.short, version.name, filings.page_of(version), version.status, version.get_status_display()
+            )
+            return answer_late(request, "審査", filing, [ReviewForm(request.POST)])
+
     def save_comment(self, line: SheetLine, own: PlacedComment | None, text: str) -> None:
         comment_on_cell(cast(AnswerLine, line), text=text, actor=self.user)
 
@@ -217,7 +235,7 @@ class RegisterView(FilingReviewView):
     step = "register"
     service = filings.register
     form_class = FilingRegistrationForm
-    form_takes = {"version": "object"}
+    form_takes = {"version": "object", "parts": "parts"}
     submit_label = "登録"
 
     def get_success_message(self, result: Version) -> str:

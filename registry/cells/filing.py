@@ -33,21 +33,18 @@ class Filing:
         self.findings = findings
         self.signatures = [line for line in submission if line[0] in SIGNATURES]
         self.reasons = [line for line in submission if line[0] not in SIGNATURES]
-        order = {sheet.tab: number for number, sheet in enumerate(sheets)}
-        self.comments = sorted(
-            comments, key=lambda placed: (not placed.is_open, not placed.is_declined, order.get(placed.tab, len(order)))
-        )
-        self.fresh = [placed for placed in self.comments if placed.is_fresh]
-        self.told = [placed for placed in self.comments if not placed.is_fresh]
-        self.declined = [placed for placed in self.told if placed.is_declined]
         for sheet in sheets:
             sheet.comments = [placed for placed in comments if placed.tab == sheet.tab]
             sheet.findings = [found for found in findings if any(spot.tab == sheet.tab for spot in found.spots)]
+        chosen = [sheet for sheet in sheets if sheet.tab == tab]
+        self.shown = chosen[0] if chosen else self._first_to_read(default)
+        self.comments = sorted(comments, key=self._reading_order)
+        self.fresh = [placed for placed in self.comments if placed.is_fresh]
+        self.told = [placed for placed in self.comments if not placed.is_fresh]
+        self.declined = [placed for placed in self.told if placed.is_declined]
         editable = {"", *(sheet.tab for sheet in sheets if sheet.may_edit)}
         self.open = [placed for placed in self.comments if placed.is_open and placed.tab in editable]
-        chosen = [sheet for sheet in sheets if sheet.tab == tab]
         self.focused = self.open[0] if self.open and not chosen else None
-        self.shown = chosen[0] if chosen else self._first_to_read(default)
         if self.shown:
             self.shown.all_lines.extend(own_lines)
             self._place_comments(self.shown)
@@ -83,6 +80,13 @@ class Filing:
             return bool(sheet.open_comments), sheet.is_incomplete, sheet.is_mended, sheet.tab == default
 
         return max(self.sheets, key=urgency, default=None)
+
+    def _reading_order(self, placed: PlacedComment) -> tuple[bool, bool, int, int]:
+        """Put first what needs an answer or a decision. Only the sheet that is shown knows its lines."""
+        tabs = [*(sheet.tab for sheet in self.sheets), ""]
+        lines = self.shown.all_lines if self.shown and self.shown.tab == placed.tab else []
+        position = next((number for number, line in enumerate(lines) if line.is_named(placed.field)), len(lines))
+        return not placed.is_open, not placed.is_declined, tabs.index(placed.tab), position
 
     def _place_comments(self, sheet: FilingSheet) -> None:
         for placed in [*sheet.comments, *(own for own in self.comments if not own.tab)]:

@@ -15,6 +15,7 @@ class ReviewForm(StepForm):
 
     comment = text_box("コメント", rows=1, required=False)
     saved_comment = text_box("保存済みのコメント", rows=1, required=False)
+    saved_comment.widget = forms.HiddenInput({"form": "review"})
     return_reason = text_box("差戻しの理由", rows=1, required=False)
 
     optional_notes = {"return_reason": "コメントがある場合は任意"}

@@ -157,11 +157,13 @@ class ReviewView(ServiceFormView):
         reason = review.cleaned_data["return_reason"]
         if button == "return" and not (reason or others or (text and self.open_line)):
             raise ValidationError({"return_reason": "差戻しの理由を入力するか、欄にコメントしてください。"})
-        with transaction.atomic(), page_versions.guard(self.request, self.get_shown_rows, Route.of(self.step_url)):
-            if self.open_line and text != self.saved_text:
-                self.save_comment(self.open_line, self.own_comment, text)
-            if button == "return":
-                self.send_back(reason or SEE_COMMENTS)
+        line = self.open_line if text != self.saved_text else None
+        if line or button == "return":
+            with transaction.atomic(), page_versions.guard(self.request, self.get_shown_rows, Route.of(self.step_url)):
+                if line:
+                    self.save_comment(line, self.own_comment, text)
+                if button == "return":
+                    self.send_back(reason or SEE_COMMENTS)
         if button != "return":
             return go_to(self.request, self._next_place())
         keep_typed(self.request.session, self.step_url, {})

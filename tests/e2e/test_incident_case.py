@@ -33,7 +33,7 @@ def report(page, persons):
     field(page, "内容").fill(SUMMARY)
     field(page, "対象の人数").fill(persons)
     field(page, "人数の確度").select_option("exact")
-    page.get_by_role("button", name="情報公開課に報告").click()
+    page.get_by_role("button", name="課に報告").click()  # a city has its own office
     expect(heading(page)).to_have_text(TITLE)
 
 

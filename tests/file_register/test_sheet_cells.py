@@ -200,6 +200,14 @@ def test_a_mend_of_a_returned_file_reaches_its_activity_or_is_pointed_out_there(
     assert [filing.sheets[1].line_named(key).earlier for key in ("kind", "twin")] == [[], [("差戻し時", "有")]]
 
 
+def test_the_history_quotes_a_comment_on_an_answer_that_is_not_printed(clerk, office, department):
+    file = file_draft(department)
+    returned(office, file, file_start="開始日を確認してください。")
+    send(clerk, clerk.get(url_for("edit_cell_of", file, "file_start")), **another_answer("file_start"))
+    history = office.get(reverse("personal_file_history", args=[file.file_id]), {"cell": "held_from"})
+    assert "のコメント「開始日を確認してください。」" in history.text
+
+
 def test_other_items_of_an_imported_entry_ask_about_both_categories_afresh(clerk, office, department):
     activity = registered_activity(department, items="氏名", has_sensitive=False)
     file = registered_file(department, items="氏名", activities=[activity.activity])

@@ -8,6 +8,7 @@ from bench.timing import statements
 from history.writing import SYSTEM
 from organization import rules
 from organization.models import Role
+from organization.permissions import RULES
 from records.models import Proposal, ReviewComment
 from records.proposals.services import drafting, settling, steps
 from records.proposals.services.locks import file_version
@@ -102,7 +103,7 @@ class TestOnASubmittedFile:
         steps.return_proposal(file, reason=REASON, actor=office)
         told = signed_in(person(Role.CLERK, file.department)).get(reverse("proposal_history", args=[file.pk])).text
         assert WORDS in told
-        assert "この目的はおかしい。" not in told
+        assert ("この目的はおかしい。" in told, told.count(RULES["comment_on_proposal"].label)) == (False, 1)
 
     def test_a_comment_makes_the_page_of_a_step_stale(self, file):
         version = file_version(file)

@@ -61,11 +61,12 @@ def test_a_comment_is_told_by_the_return_mended_in_its_cell_and_seen_in_the_next
 
 def test_what_is_typed_stays_while_the_reviewer_goes_from_cell_to_cell(entry, office):
     entry.hand_in()
-    page = open_comment(office, office.open(entry.url("accept")), "purpose", return_reason=REASON)
-    page = open_comment(office, page, "items", comment=COMMENT)
-    assert (COMMENT in cell(page, "purpose"), typed_in(page, "return_reason")) == (True, REASON)
-    press(office, page, "差戻し", comment="項目も見直してください。")
+    page = open_comment(office, office.open(entry.url("accept")), "items", return_reason=REASON)
+    page = open_comment(office, page, "purpose", comment=COMMENT)
+    assert (COMMENT in cell(page, "items"), typed_in(page, "return_reason")) == (True, REASON)
+    press(office, page, "差戻し", comment="目的も見直してください。")
     sheet = entry.clerk.open(entry.url("check"))
+    assert sheet.root.xpath("//*[@autofocus]/@name") == ["purpose"]
     assert (main_buttons(sheet), REASON in sheet.response.text) == (["コメントに対応（残り2件）"], True)
     entry.hand_in()
     assert typed_in(office.open(entry.url("accept")), "return_reason") == ""
@@ -91,7 +92,7 @@ def test_the_page_that_back_brings_does_not_restore_a_deleted_comment(entry, off
     entry.hand_in()
     editing = open_comment(office, commented(office, entry.url("accept")), "purpose")
     press(office, editing, "コメントを削除")
-    open_comment(office, editing, "items")
+    assert open_comment(office, editing, "items").status == 200
     assert COMMENT not in office.open(entry.url("accept")).response.text
 
 

@@ -11,7 +11,7 @@ from printing.marks import Run, runs
 
 register = template.Library()
 
-_SHORT = 3  # lines
+_SHORT = 2  # lines
 _SAME = "（同じ行は省略）"
 
 
@@ -26,13 +26,16 @@ def marked_cells(before: str, after: str) -> SafeString:
 
 @register.simple_tag
 def former_text(before: str, after: str) -> SafeString:
-    """`before`, with the words that went struck out. Of a long text, only the lines that have changed."""
-    lines = before.splitlines()
+    """Return `before` with the words that went struck out. A long run of unchanged lines is cut to its last."""
     kept = set(after.splitlines())
-    if len(lines) > _SHORT:
-        runs_of_lines = groupby(lines, key=kept.__contains__)
-        before = "\n".join(_SAME if is_kept else "\n".join(run) for is_kept, run in runs_of_lines)
-    return _cell(runs(before, f"{after}\n{_SAME}"), "<del>{}</del>")
+    pieces = []
+    for is_kept, run in groupby(before.splitlines(), key=kept.__contains__):
+        lines = list(run)
+        if not is_kept:
+            pieces.append(_cell(runs("\n".join(lines), after), "<del>{}</del>"))
+        else:
+            pieces.append(linebreaksbr("\n".join(lines if len(lines) <= _SHORT else [_SAME, lines[-1]])))
+    return format_html_join(SafeString("<br>"), "{}", zip(pieces)) or _cell([], "")
 
 
 def _cell(pieces: list[Run], mark: str) -> SafeString:

@@ -21,6 +21,7 @@ class ActivityEntry(FiledEntry[ActivityVersion]):
     list_page = "activity_list"
     content_page = "view_activity"
     comment_column = "activity_version"
+    declared = ACTIVITY_FIELDS
 
     def __init__(self, pk: int, reader: User) -> None:
         # Few activities have these, so the query of the versions says which are worth reading.

@@ -34,6 +34,7 @@ class Comment:
     text: str
     written: Write
     answers: list[Write] = field(default_factory=list)  # a reply, or the mark that a correction left
+    fields: frozenset[str] = frozenset()  # those that the question of its place fills
 
 
 class Entry(ABC, Generic[Version]):

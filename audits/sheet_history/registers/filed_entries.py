@@ -26,6 +26,7 @@ _OF_EACH_VERSION = ("starts_on", "abolished_on", "has_my_number")
 class FiledEntry(Entry[Filed]):
     content_page: str
     comment_column: str
+    declared: Sequence[EntryField]
 
     def __init__(self, pk: int, versions: Sequence[Filed], reader: User) -> None:
         super().__init__(versions)
@@ -58,11 +59,17 @@ class FiledEntry(Entry[Filed]):
                 written[row.pk] = write
             elif isinstance(row, CellComment) and write.action.startswith("return_"):
                 version = row.serializable_value(self.comment_column)
-                latest[row.pk] = Comment(version, row.cell, row.text, written.pop(row.pk, write))
+                fields = self._filled_by(row.cell)
+                latest[row.pk] = Comment(version, row.cell, row.text, written.pop(row.pk, write), fields=fields)
                 sent.append(latest[row.pk])
             elif row.pk in latest:
                 latest[row.pk].answers.append(write)
         return sent
+
+    def _filled_by(self, key: str) -> frozenset[str]:
+        """A comment on an answer that is not printed goes by its question. 保有の方法 also writes 記録の媒体."""
+        names = {field.name for field in self.declared if field.question == key}
+        return frozenset(names | {"media"} if key == "keeping" else names)
 
 
 def declared_columns(model: type[Model], declared: Sequence[EntryField]) -> Iterator[TracedField]:

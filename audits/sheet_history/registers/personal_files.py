@@ -28,6 +28,7 @@ class FileEntry(FiledEntry[PersonalFileVersion]):
     list_page = "personal_file_list"
     content_page = "view_personalfile"
     comment_column = "file_version"
+    declared = FILE_FIELDS
 
     def histories(self) -> list[QuerySet]:
         versions = PersonalFileVersion.objects.filter(file=self.pk, is_published_copy=False).values("pk")

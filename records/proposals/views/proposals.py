@@ -82,15 +82,24 @@ def _is_own(user: Any, proposal: Proposal) -> bool:
     return proposal.owner.pk in user.department_ids_today and rules.may(user, "find_procedures")
 
 
+def _with_last_words(entries: list[changes.Entry]) -> list[changes.Entry]:
+    """Keep only the last save of a comment: what a reviewer wrote first and then took back was never told."""
+    kept = []
+    commented = set()
+    for entry in entries:
+        if entry.action != "comment_on_proposal":
+            kept.append(entry)
+        elif entry.subject not in commented:
+            commented.add(entry.subject)
+            kept.append(replace(entry, changes=[]))
+    return kept
+
+
 def proposal_history(request: HttpRequest, pk: int) -> HttpResponse:
     """案件の履歴: of the file and of every sheet in it."""
     proposal = rules.find(PROPOSALS, request.user, "proposal_history", pk=pk)
     subjects = trail_subjects(proposal)
-    entries = [
-        # What a reviewer wrote first and then took back was never told.
-        replace(entry, changes=[]) if entry.action == "comment_on_proposal" else entry
-        for entry in changes.entries(subjects, subjects)
-    ]
+    entries = _with_last_words(changes.entries(subjects, subjects))
     may_restore = rules.may_on(request.user, "edit_proposal", proposal)
     removed = [(kind_of(record), record) for record in proposal.removed_records()] if may_restore else []
     context = {"proposal": proposal, "entries": entries, "removed": removed}

@@ -4,9 +4,8 @@ from typing import Any
 
 from django.db import transaction
 from django.db.models import QuerySet
-from django.forms import BaseForm, Textarea
+from django.forms import BaseForm
 from django.http import HttpRequest, HttpResponse, HttpResponseBase
-from django.shortcuts import render
 from django.utils.functional import cached_property
 
 from common.municipality import localize
@@ -20,6 +19,7 @@ from registry.coming import merge_notes
 from web import page_versions
 from web.editing import ServiceFormView
 from web.forms import StepForm
+from web.late_steps import MovedFiling, answer_late
 
 
 class StepView(ServiceFormView):
@@ -63,10 +63,11 @@ class StepView(ServiceFormView):
             return self._too_late()
 
     def _too_late(self) -> HttpResponse:
-        fields = [*self.form_class(self.request.POST), *self.late_form_class(self.request.POST)]
-        typed = [(one.label, one.value()) for one in fields if isinstance(one.field.widget, Textarea) and one.value()]
-        context = {"heading": self.title, "proposal": self.proposal, "typed": typed}
-        return render(self.request, "records/late_step.html", context, status=409)
+        proposal = self.proposal
+        state = proposal.shown_state
+        filing = MovedFiling("案件", proposal.title, proposal.get_absolute_url(), state.code, state.label)
+        forms = [self.form_class(self.request.POST), self.late_form_class(self.request.POST)]
+        return answer_late(self.request, self.title, filing, forms)
 
     def get_initial(self) -> dict[str, Any]:
         """The version is read before the sheets, so that a write in between makes the page stale."""

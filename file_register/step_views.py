@@ -180,6 +180,11 @@ class RemoveFileEntryView(FileStepView):
     success_message = "消除を記録しました。"
     is_destructive = True
 
+    def get_initial(self) -> dict[str, Any]:
+        file = self.file
+        is_abolished = file.abolished_on is not None and file.abolished_on <= self.today
+        return {"on": file.abolished_on, "reason": file.abolition_reason} if is_abolished else {}
+
 
 class CorrectEntryDaysView(FileStepView):
     form_class = CorrectEntryDaysForm

@@ -10,6 +10,7 @@ from django.urls import reverse
 from django.utils import timezone
 
 from assessments.models import Assessment, AssessmentSheet
+from common.wareki import format_date
 from files.gate.models import Clearance
 from files.gate.queries import HELD, clearance_of
 from files.gate.services import outgoing_file
@@ -49,11 +50,14 @@ def newest(known: Setting, limit: int) -> list[Event]:
 
 def entries(known: Setting) -> list[dict[str, Any]]:
     """Each with its `facts` (label, words) and `files` (URL, label); a 評価書 that was taken back is gone at once."""
-    rows, found = Assessment.objects.on_site(known.today).order_by("-pk"), []
+    rows = Assessment.objects.on_site(known.today).select_related("work").order_by("-pk")
+    found = []
     sheets = list(_sheets(rows))
     for row in rows:
         its = [one for one in sheets if one.pk in row.shown["sheets"]]
         facts = [(field.label, row.shown[field.key]) for field in ASSESSMENT_FIELDS if row.shown.get(field.key)]
+        if row.work.ended_on and row.work.ended_on <= known.today:
+            facts.append(("事務の終了", f"この事務は、{format_date(row.work.ended_on)}に終了しました。"))
         files = [("" if sheet.clearance == HELD else _url(sheet), _label(sheet)) for sheet in its]
         entry = {"name": row.shown["name"], "facts": facts[1:], "files": files}
         if copies := [sheet.pk for sheet in its if sheet.clearance == Clearance.COPY]:

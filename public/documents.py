@@ -56,12 +56,13 @@ def _files(identities: Collection[int]) -> list[Document]:
 
 
 def _activities(identities: Collection[int]) -> list[Document]:
-    """The items that a policy names, of the businesses that are not abolished; none without a policy."""
+    """The items that a policy names, of the businesses whose abolition has not come; none without a policy."""
     chosen = {key for keys in PublicPolicy.objects.values_list("activity_fields", flat=True) for key in keys}
     if not chosen:
         return []
     named = {field.key: field.label for field in ACTIVITY_FIELDS if field.key in chosen}
-    rows = sheets.printable().filter(activity__in=identities, status=ActivityStatus.REGISTERED, abolished_on=None)
+    rows = sheets.printable().filter(activity__in=identities, status=ActivityStatus.REGISTERED)
+    rows = rows.exclude(abolished_on__lte=timezone.localdate())
     if len(identities) > FEW:
         rows = rows.select_related(None).select_related("activity").prefetch_related("department__parent")
     said: dict[int, list[tuple[date, dict[str, str]]]] = defaultdict(list)

@@ -232,7 +232,7 @@ def _url(page: str, scope: Scope, section: Any) -> str:
 
 
 def _handlers(scope: Scope) -> Iterator[_Owed]:
-    works = evidence.works(scope) if scope.plan.handlers else []
+    works = evidence.works(scope, lasting_on=scope.today) if scope.plan.handlers else []
     for section, line in scope.lines.items():
         due_on = handlers_deadline(scope.plan, [work for work in works if work.department_id in line])
         if due_on and (missing := [one.name for one in works if one.department_id in line and not one.has_handlers]):

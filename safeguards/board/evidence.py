@@ -42,10 +42,10 @@ class Work(NamedTuple):
     held_from: date | None = None
 
 
-def works(scope: Scope) -> list[Work]:
+def works(scope: Scope, *, lasting_on: date | None = None) -> list[Work]:
     """After a split, handlers in any of the parts do."""
     shares = WorkDepartment.objects.standing().filter(department__in=scope.departments, work__is_removed=False)
-    shares = shares.exclude(work__ended_on__lte=scope.day).exclude(work__held_from__gt=scope.day)
+    shares = shares.exclude(work__ended_on__lte=lasting_on or scope.day).exclude(work__held_from__gt=scope.day)
     handlers = Designation.objects.as_of(scope.day).filter(kind=DesignationKind.HANDLER).order_by()
     staffed: dict[int | str, set[int]] = defaultdict(set)
     for department, work, name in handlers.values_list("department", "work", "work_name").distinct():

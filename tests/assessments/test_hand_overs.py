@@ -262,6 +262,15 @@ def test_a_hearing_stands_on_the_public_page_until_it_is_taken_down(people):
     assert (client.post(url, {}).status_code, statuses()) == (303, [404, 404])
 
 
+def test_p20_the_public_page_says_that_a_work_has_ended(people):
+    _, office, department = people
+    row = published(submitted(with_sheet(started(work(department, persons=5000))), TODAY), TODAY)
+    show_assessment(row, is_shown=True, actor=office)
+    for day, has_ended in {timezone.localdate() + timedelta(days=1): False, timezone.localdate(): True}.items():
+        row.work.store_as(office, action="edit_assessed_work", ended_on=day)
+        assert ("に終了しました。" in Visitor().client.get(reverse("public_assessments")).text) == has_ended
+
+
 def test_a_replaced_sheet_or_a_corrected_day_of_what_is_public_is_a_task(people):
     _, office, department = people
     row = published(submitted(with_sheet(started(work(department, persons=5000))), TODAY), TODAY)

@@ -7,14 +7,16 @@ import pytest
 from django.urls import reverse
 from django.utils import timezone
 
-from file_register.services import correct_file_entry, remove_file_entry
+from file_register.services import abolish_personal_file, correct_file_entry, remove_file_entry
 from history.writing import SYSTEM
 from organization.models import Role
+from registry.services import abolish_activity, register_activity
 from tests.file_register.factories import changed_file, entry_of_old, published, registered_file
 from tests.markup import unindented
 from tests.organization.factories import person
 from tests.public.factories import public_policy
-from tests.registry.factories import abolished_activity, registered_activity
+from tests.registry.factories import abolished_activity, registered_activity, submitted_activity, submitted_change_of
+from tests.reverses.running import clock
 
 pytestmark = [pytest.mark.django_db, pytest.mark.both_engines]
 
@@ -65,6 +67,41 @@ def test_what_is_no_longer_said_finds_nothing(client, department):
     assert found(client, "教職員") == ["相談ファイル"]
     remove_file_entry(version.file, on=later, reason="保有をやめた", actor=SYSTEM)
     assert found(client, "相談") == []
+
+
+def test_c8_list_search_page_and_open_data_agree_on_every_day(client, department, monkeypatch):
+    start, change, end = (timezone.localdate() + timedelta(days=days) for days in (10, 20, 30))
+    public_policy()
+    only = register_activity(submitted_activity(department, name="単版の業務"), on=start, actor=SYSTEM)
+    first = register_activity(submitted_activity(department, name="旧称の業務"), on=start, actor=SYSTEM)
+    second = register_activity(submitted_change_of(first, name="新称の業務"), on=change, actor=SYSTEM)
+    file = registered_file(department, name="給付のファイル")
+    published(file)
+    for version in (only, second):
+        abolish_activity(version, on=end, reason="終了", actor=SYSTEM)
+    abolish_personal_file(file, on=end, reason="終了", actor=SYSTEM)
+    entries = {
+        "単版の業務": ("activities", only.activity.token, start, end),
+        "旧称の業務": ("activities", first.activity.token, start, change),
+        "新称の業務": ("activities", first.activity.token, change, end),
+        "給付のファイル": ("files", file.file.token, date.min, end),
+    }
+    for day in (day + timedelta(days=offset) for day in (start, change, end) for offset in (-1, 0, 1)):
+        monkeypatch.setattr(timezone, "now", clock(day))
+        if day == end:
+            client.force_login(person(Role.OFFICE))
+            url = reverse("remove_file_entry", args=[file.file_id])
+            assert client.get(url).context["form"].initial == {"on": end, "reason": "終了"}
+            remove_file_entry(file.file, on=end, reason="終了", actor=SYSTEM)
+        for name, (register, key, since, until) in entries.items():
+            routes = ("public_register", "public_register_csv", "public_register_json")
+            urls = [
+                *(reverse(route, args=[register]) for route in routes),
+                reverse("public_entry", args=[register, key]),
+            ]
+            pages = [client.get(url) for url in urls]
+            seen = [page.status_code == 200 and name in page.getvalue().decode() for page in pages]
+            assert [*seen, name in found(client, name)] == [since <= day < until] * 5, (name, day)
 
 
 def test_what_is_not_public_yet_or_no_more_finds_nothing(client, department):

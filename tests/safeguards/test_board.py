@@ -239,6 +239,13 @@ def test_handlers_are_not_due_before_their_file_is_held(ward):
     assert states()["税務課"][0] == "open"
 
 
+def test_nobody_is_asked_to_name_handlers_for_work_that_has_ended(ward):
+    ended = work(ward.tax, name="給付金に関する事務")
+    assert tasks(ward.tax_clerk, "safeguards")
+    ended.store_as(SYSTEM, action="edit_assessed_work", ended_on=TODAY)
+    assert tasks(ward.tax_clerk, "safeguards") == []
+
+
 def test_closing_a_year_names_what_is_open_and_what_is_not_due_yet(ward):
     text = signed_in(ward.office).get(reverse("close_safeguards", args=[YEAR])).text
     assert [words for words in ("4月15日", "自己点検 3課", "ログの点検 1課") if words not in text] == []

@@ -1,26 +1,30 @@
-"""変更箇所: which phrases of a text differ from its baseline (domain.md §3.9: bold and underlined, phrase by phrase).
+"""The one comparison of two texts, for sheets, papers and histories (domain.md §3.9).
 
-Lists are compared item by item, also when an item moved; prose word by word inside the clause that changed. A date,
-a number with its counter or an address part is one word, so that no mark stands on a lone digit of 「令和4年6月」 or
-between a character and the sign that belongs to it. Only what stands in the new text can be marked: words that were
-taken out leave no mark on paper.
+Lists are compared item by item, without their numbers and also when an item moved; prose word by word inside the clause
+that changed. A date, a number with its counter or an address part is one word, so that no mark stands on a lone digit
+of 「令和4年6月」 or between a character and the sign that belongs to it.
+Words that were taken out leave no mark on paper.
 """
 
 import re
 from collections import Counter
 from collections.abc import Iterator, Sequence
 from difflib import SequenceMatcher
+from itertools import groupby, product
 from typing import NamedTuple
 
 from django.utils.html import escape
 from django.utils.safestring import SafeString, mark_safe
 
+from printing.item_numbers import item_numbers
+
 
 class Run(NamedTuple):
-    """A piece of the new text, and whether it differs from the baseline."""
+    """A piece of the new text, and whether it differs from the baseline. One that `is_gone` is of the baseline."""
 
     text: str
     changed: bool
+    is_gone: bool = False
 
 
 _STOPS = r"、。，．・：；｜\s（）()〔〕「」『』【】［］＜＞"
@@ -51,7 +55,10 @@ _BRIDGE = 2  # an unchanged word this short between two changed ones is marked w
 _HEADING = re.compile(r"\n\s*([【＜])$")
 _Group = tuple[str, str]
 _NO_GROUP: _Group = ("", "")
-_ITEM = 2  # a phrase this long that stood elsewhere in the baseline has moved
+_ITEM = 2  # in prose, a phrase this long that stood elsewhere in the baseline has moved
+_NUMBER = re.compile(r"[（(]?\d+[)）.．]?|[⑴-⒇①-⑳]")  # inside a separator
+_Pair = tuple[str, str]  # a phrase, and the separators behind it
+_Key = tuple[_Group, str]
 
 
 def runs(text: str, baseline: str | None) -> list[Run]:
@@ -60,15 +67,31 @@ def runs(text: str, baseline: str | None) -> list[Run]:
         return [Run(text, False)] if text else []
     if not baseline.strip():
         return _by_line([Run(text, True)])
-    pieces = list(_compare_phrases(_cut(text), _cut(baseline)))
+    pieces = [run for run in compare(text, baseline) if not run.is_gone]
     if not any(run.changed for run in pieces) and Counter(text) != Counter(baseline):
-        pieces = list(_compare_separators(_cut(text), _cut(baseline)))
+        pieces = list(_compare_separators(*_cut_both(text, baseline)))
     return _by_line(_trimmed(_joined(_bridged(_joined(pieces)))))
 
 
-def split_words(text: str) -> list[str]:
-    """Return its words; joined they are `text`."""
-    return _WORDS.findall(text)
+def compare(text: str, baseline: str) -> list[Run]:
+    """Return the pieces of `text`, and between them what is gone from `baseline`."""
+    new, old = _cut_both(text, baseline)
+    return [run for run in _compare_phrases(new, old, _is_list(text, baseline)) if run.text]
+
+
+def removed_items(text: str, baseline: str) -> list[str]:
+    """Return the items that a list has lost. Of prose, return what went without anything in its place."""
+    pieces = compare(text, baseline)
+    found = []
+    for run, following in zip(pieces, [*pieces[1:], Run("", False)], strict=True):
+        if run.is_gone and run.changed and (_is_list(text, baseline) or not following.changed):
+            found.append(run.text.strip() + _BRACKETS.get(_left_open(run.text), ""))
+    return found
+
+
+def _is_list(text: str, baseline: str) -> bool:
+    both = text + baseline
+    return "。" not in both and ("、" in both or len(item_numbers(text) + item_numbers(baseline)) > 2)
 
 
 def html(pieces: Sequence[Run]) -> SafeString:
@@ -82,11 +105,31 @@ def _escaped(text: str) -> str:
     return _WIDE_NUMBER.sub(r'<span class="number">\g<0></span>', escape(text))
 
 
-def _cut(text: str) -> list[tuple[str, str]]:
-    return [pair for pair in _PHRASES.findall(text) if pair != ("", "")]
+def _cut(text: str, numbers: Sequence[tuple[int, int]] = ()) -> list[_Pair]:
+    """The `numbers` of items join the separators before them."""
+    pairs: list[_Pair] = []
+    position = 0
+    for start, end in [*numbers, (len(text), len(text))]:
+        pairs += [pair for pair in _PHRASES.findall(text[position:start]) if pair != ("", "")]
+        if start < end:
+            phrase, separator = pairs.pop() if pairs else ("", "")
+            pairs.append((phrase, separator + text[start:end]))
+        position = end
+    return pairs
 
 
-def _compare_phrases(new: list[tuple[str, str]], old: list[tuple[str, str]]) -> Iterator[Run]:
+def _cut_both(text: str, baseline: str) -> tuple[list[_Pair], list[_Pair]]:
+    """A list that has lost an item may keep its old numbers, which then match only as parts of their items."""
+
+    def distance(cuts: tuple[list[_Pair], ...]) -> int:
+        new, old = (Counter(phrase for phrase, _ in pairs if phrase) for pairs in cuts)
+        return (new - old).total() + (old - new).total()
+
+    new_cuts, old_cuts = ([_cut(words, item_numbers(words)), _cut(words)] for words in (text, baseline))
+    return min(product(new_cuts, old_cuts), key=distance)
+
+
+def _compare_phrases(new: list[_Pair], old: list[_Pair], is_list: bool) -> Iterator[Run]:
     """Phrase by phrase; the separators between them never count, so that an item moves through a list as one.
 
     It does not move out of its group: what the ward used to receive and now sends has changed.
@@ -98,15 +141,26 @@ def _compare_phrases(new: list[tuple[str, str]], old: list[tuple[str, str]]) -> 
         [(group if group in both else _NO_GROUP, phrase) for group, (phrase, _) in zip(groups, pairs, strict=True)]
         for groups, pairs in ((new_groups, new), (old_groups, old))
     )
-    matcher = SequenceMatcher(None, old_keys, new_keys, autojunk=False)
-    opcodes = matcher.get_opcodes()
-    gone = Counter(key for tag, start, end, _, _ in opcodes if tag != "equal" for key in old_keys[start:end])
+    opcodes = SequenceMatcher(None, old_keys, new_keys, autojunk=False).get_opcodes()
+    places = [opcode for opcode in opcodes if opcode[0] != "equal"]
+    shortest = 1 if is_list else _ITEM
+    gone = Counter(key for _, start, end, _, _ in places for key in old_keys[start:end] if len(key[1]) >= shortest)
+    come = Counter(key for _, _, _, start, end in places for key in new_keys[start:end] if len(key[1]) >= shortest)
     for tag, old_from, old_to, new_from, new_to in opcodes:
         if tag == "equal":
             yield from (Run(phrase + separator, False) for phrase, separator in new[new_from:new_to])
-        else:
-            here = list(zip(new_keys[new_from:new_to], new[new_from:new_to], strict=True))
-            yield from _replaced(here, _block(old[old_from:old_to])[0], gone)
+            continue
+        left = [old[at] for at in range(old_from, old_to) if not _has_moved(old_keys[at], come)]
+        here = [(_has_moved(new_keys[at], gone), new[at]) for at in range(new_from, new_to)]
+        if left and old_from and 0 < new_from == len(new):  # the comma before it went with it
+            yield Run(_NUMBER.sub("", old[old_from - 1][1]).removeprefix(new[-1][1]), False, is_gone=True)
+        yield from _replaced(here, left, "" if is_list else _block(old[old_from:old_to])[0])
+
+
+def _has_moved(key: _Key, elsewhere: Counter[_Key]) -> bool:
+    """Each phrase of `elsewhere` answers for one."""
+    elsewhere[key] -= 1
+    return elsewhere[key] >= 0
 
 
 def _groups(pairs: list[tuple[str, str]]) -> list[_Group]:
@@ -124,30 +178,23 @@ def _groups(pairs: list[tuple[str, str]]) -> list[_Group]:
     return found
 
 
-def _replaced(
-    new: list[tuple[tuple[_Group, str], tuple[str, str]]], old: str, gone: Counter[tuple[_Group, str]]
-) -> Iterator[Run]:
-    """The phrases of one changed place; those that only moved here (they are `gone` elsewhere) are not marked."""
-    fresh: list[tuple[str, str]] = []
-    for key, (phrase, separator) in new:
-        if len(phrase) >= _ITEM and gone[key] > 0:
-            gone[key] -= 1
-            yield from _fresh(fresh, old)
-            fresh = []
-            yield Run(phrase + separator, False)
+def _replaced(here: list[tuple[bool, _Pair]], left: list[_Pair], clause: str) -> Iterator[Run]:
+    """The phrases of one changed place, each with whether it only moved here, and those that have `left` the text.
+
+    A long new phrase is compared word by word with the `clause` that stood in its place.
+    """
+    blocks = [(moved, *_block([pair for _, pair in run])) for moved, run in groupby(here, key=lambda item: item[0])]
+    reworded = [text for moved, text, _ in blocks if clause and not moved and len(text) > _CLAUSE_TO_SPLIT]
+    if not reworded:
+        text, end = _block([(phrase, _NUMBER.sub("", separator)) for phrase, separator in left if phrase])
+        yield Run(text, True, is_gone=True)
+        yield Run(end if not blocks or blocks[0][0] else "", False, is_gone=True)
+    for moved, text, end in blocks:
+        if not moved and text in reworded:
+            yield from (run for run in _compare_words(text, clause) if text == reworded[0] or not run.is_gone)
         else:
-            fresh.append((phrase, separator))
-    yield from _fresh(fresh, old)
-
-
-def _fresh(pairs: list[tuple[str, str]], old: str) -> Iterator[Run]:
-    """Phrases that are not in the baseline, against what stood in their place."""
-    text, end = _block(pairs)
-    if old and len(text) > _CLAUSE_TO_SPLIT:
-        yield from _compare_words(text, old)
-    else:
-        yield Run(text, True)
-    yield Run(end, False)
+            yield Run(text, not moved)
+        yield Run(end, False)
 
 
 def _block(pairs: list[tuple[str, str]]) -> tuple[str, str]:
@@ -176,9 +223,12 @@ def _compare_words(text: str, baseline: str) -> Iterator[Run]:
     yield Run("".join(new[:head]), False)
     matcher = SequenceMatcher(None, middle_old, middle_new, autojunk=False)
     if matcher.ratio() < 0.4:
+        yield Run("".join(middle_old), True, is_gone=True)
         yield Run("".join(middle_new), True)
     else:
-        for tag, _, _, new_from, new_to in matcher.get_opcodes():
+        for tag, old_from, old_to, new_from, new_to in matcher.get_opcodes():
+            if tag != "equal":
+                yield Run("".join(middle_old[old_from:old_to]), True, is_gone=True)
             yield Run("".join(middle_new[new_from:new_to]), tag != "equal")
     yield Run("".join(new[len(new) - tail :]), False)
 
@@ -217,6 +267,9 @@ def _trimmed(pieces: Sequence[Run]) -> list[Run]:
             trimmed.append(run)
             continue
         start = run.text.index(body)
+        if start and re.match(_COMBINING, body):  # a sign stays with the stop that it stands on
+            start -= 1
+            body = run.text[start] + body
         edges = (Run(run.text[:start], False), Run(body, True), Run(run.text[start + len(body) :], False))
         trimmed += [edge for edge in edges if edge.text]
     return _with_their_stops(_with_their_brackets(trimmed))

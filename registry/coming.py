@@ -12,7 +12,7 @@ from typing import Any, NamedTuple, TypeAlias
 from django.db.models import QuerySet
 from django.utils import timezone
 
-from common.wareki import format_date
+from common.wareki import PartialDate, format_date
 from history import call_offs, side_effects
 from history.writing import Actor, Write
 from organization.models import Department
@@ -74,6 +74,7 @@ class Plan:
     is_end: bool = False
     follows_end: bool = False  # a start that only takes an ending activity off a file
     last_days: Mapping[str, date] = field(default_factory=dict, compare=False)  # by field: new ends for a moved start
+    written: PartialDate | None = field(default=None, compare=False)  # its new day, where only a month is named
 
     @property
     def timeline(self) -> "Timeline":
@@ -96,6 +97,10 @@ class Plan:
     @property
     def title(self) -> str:
         return f"{self.timeline.title(self.version)}の{self.event}"
+
+    def as_written(self, on: date) -> PartialDate:
+        """Return what its sheet prints once it is moved to `on`."""
+        return self.written or PartialDate.of(on)
 
     @property
     def offset(self) -> timedelta:
@@ -219,6 +224,10 @@ class Timeline:
     def remarks(self, plan: Plan, on: date | None) -> Iterator[str]:
         """What no longer fits once the plan is moved to `on`, or called off."""
         yield from ()
+
+    def written_start(self, plan: Plan) -> PartialDate | None:
+        """Return the plan's day as its sheet has it, or None where the sheet has no such field."""
+        return None
 
     def last_days(self, plan: Plan) -> dict[str, date]:
         """Return, by field, the last days that the version itself names, and that its start cannot pass."""

@@ -12,7 +12,6 @@ class MovedFiling(NamedTuple):
     noun: str
     name: str
     url: str
-    state: str
     state_label: str
 
 

@@ -60,6 +60,18 @@ def read_sheet(code: str, version: Model, baseline: Model | None = None) -> Shee
     return cells_of(sheet, sheet.values(version), layout.as_mapping(), earlier)
 
 
+def former_texts(code: str, version: Model, earlier: Model) -> dict[str, str]:
+    """Return what `earlier` said in each cell whose values differ. Both fill one layout, so a newer one marks none."""
+    sheet = sheets.get(code)
+    layout = sheets.layout_for(sheet, version, today=timezone.localdate()).as_mapping()
+    before = sheet.values(earlier)
+    texts = {cell.key: cell.text for cell in cells_of(sheet, before, layout).cells}
+    cells = cells_of(sheet, sheet.values(version), layout, before).cells
+    return {
+        cell.key: texts.get(cell.key, "") for cell in cells if cell.row.changed and texts.get(cell.key) != cell.text
+    }
+
+
 def cells_of(
     sheet: sheets.Sheet, values: sheets.Values, layout: sheets.Layout, baseline: sheets.Values | None = None
 ) -> SheetCells:

@@ -1,18 +1,18 @@
-"""The words that differ between two texts, with a little of what stands around them."""
+"""A comparison on one line: what went, what came, and a little of what stands around them."""
 
 import re
 from collections.abc import Iterator
 from dataclasses import dataclass
-from difflib import SequenceMatcher
 from os.path import commonprefix
 from typing import Literal
 
-from printing.marks import split_words
+from printing.marks import compare
 
 _CONTEXT = 12  # characters
 _KANJI = re.compile("[一-鿿]+")
 _SHORTEST_WORD = 2
-_LONGEST_GAP = 3  # characters; an item of a list has more, with its commas
+_PARTICLE = re.compile("[ぁ-ゖ]{1,3}")
+_ONLY_ORDER = "（順序、番号または区切りのみの変更）"
 
 
 @dataclass(frozen=True)
@@ -22,56 +22,54 @@ class Piece:
 
 
 @dataclass
-class _Run:
-    tag: str
-    removed: str
-    added: str
+class _Edit:
+    """`kept` follows the words that were replaced."""
+
+    removed: str = ""
+    added: str = ""
+    kept: str = ""
 
 
 def changed_words(before: str, after: str) -> list[Piece]:
-    pieces = [piece for piece in _compare(split_words(before), split_words(after)) if piece.text]
+    pieces = [piece for edit in _edits(before, after) for piece in _pieces(edit) if piece.text]
+    if before != after and all(piece.tag == "span" for piece in pieces):
+        return [Piece("span", after + _ONLY_ORDER)]
     return [
         _shortened(piece, is_first=position == 0, is_last=position == len(pieces) - 1)
         for position, piece in enumerate(pieces)
     ]
 
 
-def _compare(old: list[str], new: list[str]) -> Iterator[Piece]:
-    for run in _runs(old, new):
-        if run.tag == "equal":
-            yield Piece("span", run.added)
+def _edits(before: str, after: str) -> list[_Edit]:
+    if not (before and after):
+        return [_Edit(before, after)]
+    edits = [_Edit()]
+    for run in compare(after, before):
+        last = edits[-1]
+        if not run.changed:
+            last.kept += run.text
+            continue
+        if last.removed and last.added and _PARTICLE.fullmatch(last.kept):  # it would cut a rewritten phrase up
+            last = edits[-1] = _Edit(last.removed + last.kept, last.added + last.kept)
+        elif last.kept:
+            edits.append(last := _Edit())
+        if run.is_gone:
+            last.removed += run.text
         else:
-            yield from _replacement(run.removed, run.added)
+            last.added += run.text
+    return edits
 
 
-def _runs(old: list[str], new: list[str]) -> list[_Run]:
-    runs: list[_Run] = []
-    for tag, old_from, old_to, new_from, new_to in SequenceMatcher(None, old, new).get_opcodes():
-        runs.append(_Run(tag, "".join(old[old_from:old_to]), "".join(new[new_from:new_to])))
-        last = runs[-3:]
-        if _is_one_rewrite(last):
-            runs[-3:] = [_Run("replace", "".join(run.removed for run in last), "".join(run.added for run in last))]
-    return runs
-
-
-def _is_one_rewrite(runs: list[_Run]) -> bool:
-    """A particle that both texts happen to have would cut a rewritten phrase into scraps."""
-    match runs:
-        case [first, _Run(tag="equal", added=gap), second]:
-            return len(gap) <= _LONGEST_GAP and "replace" in (first.tag, second.tag)
-    return False
-
-
-def _replacement(removed: str, added: str) -> Iterator[Piece]:
+def _pieces(edit: _Edit) -> Iterator[Piece]:
     """A run of kanji can be several words: from 預金調査 to 財産調査, 調査 has stayed."""
-    head = _shared_word(removed, added)
-    removed = removed.removeprefix(head)
-    added = added.removeprefix(head)
+    head = _shared_word(edit.removed, edit.added)
+    removed = edit.removed.removeprefix(head)
+    added = edit.added.removeprefix(head)
     tail = _shared_word(removed[::-1], added[::-1])[::-1]
     yield Piece("span", head)
     yield Piece("del", removed.removesuffix(tail))
     yield Piece("ins", added.removesuffix(tail))
-    yield Piece("span", tail)
+    yield Piece("span", tail + edit.kept)
 
 
 def _shared_word(first: str, second: str) -> str:

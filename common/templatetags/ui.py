@@ -2,14 +2,13 @@
 
 from collections.abc import Iterable, Mapping
 from datetime import date, datetime
-from difflib import SequenceMatcher
 from functools import cache, lru_cache
 from html import escape
 from typing import Any
 
 from django import forms, template
 from django.utils import timezone
-from django.utils.html import format_html, format_html_join
+from django.utils.html import format_html
 from django.utils.safestring import SafeString
 
 from common import wareki
@@ -199,20 +198,5 @@ def moment_text(when: datetime) -> str:
 
 @register.simple_tag
 def change_cells(before: str, after: str) -> SafeString:
-    """`{% change_cells change.before change.after %}`: two cells, with only the lines that differ marked."""
-    old, new = before.splitlines(), after.splitlines()
-    was, now = [], []
-    for tag, old_from, old_to, new_from, new_to in SequenceMatcher(None, old, new, autojunk=False).get_opcodes():
-        gone, come = "\n".join(old[old_from:old_to]), "\n".join(new[new_from:new_to])
-        if tag == "equal":
-            count = old_to - old_from
-            same = format_html('<span class="same">{}</span>', f"（{count}行は変更なし）" if count > 2 else gone)
-            was.append(same)
-            now.append(same)
-        else:
-            was += [format_html("<del>{}</del>", gone)] if gone else []
-            now += [format_html('<span class="chg">{}</span>', come)] if come else []
-    blank = SafeString('<span class="muted">空欄</span>')
-    return format_html(
-        "<td>{}</td><td>{}</td>", *(format_html_join("\n", "{}", zip(one)) or blank for one in (was, now))
-    )
+    """Released. Pages use `marked_cells`, which marks only the words that differ."""
+    return format_html('<td><del>{}</del></td><td><span class="chg">{}</span></td>', before, after)

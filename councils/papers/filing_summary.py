@@ -2,11 +2,16 @@
 
 from collections.abc import Sequence
 
+from django.db.models import TextField
+
 from common.wareki import format_date
 from councils.agenda.agenda import fullwidth
 from councils.models import MeetingPaper
+from printing.marks import removed_items
 from records.models import RecordVersion
 from records.papers.changed_sheets import reason_of
+from records.register.superseded import filed_against
+from records.review.comparing import text_of
 from records.sheets.kinds import kind_of
 from records.sheets.values import written
 
@@ -46,11 +51,25 @@ def _facts(record: RecordVersion) -> str:
         "目的": record.purpose,
         f"{record.event}の時期": _time(record),
         f"{record.event}の理由": reason_of(record),
+        **_removals(record),
     }
     lines = [f"・{label}：{text.strip()}" for label, text in facts.items() if text.strip()]
     if record.is_change and not record.is_end:
         lines.append(f"※変更箇所は、{kind_of(record).label}に太字と下線で示します。")
     return "\n".join(lines)
+
+
+def _removals(record: RecordVersion) -> dict[str, str]:
+    """What a change takes out leaves no mark on its sheet."""
+    before = filed_against(record) if record.is_change and not record.is_end else None
+    if before is None:
+        return {}
+    kind = kind_of(record)
+    names = [name for name in kind.editable if type(record._meta.get_field(name)) is TextField]
+    return {
+        f"「{kind.label_of(name)}」から削除": "、".join(removed_items(text_of(record, name), text_of(before, name)))
+        for name in names
+    }
 
 
 def _time(record: RecordVersion) -> str:

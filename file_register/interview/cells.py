@@ -19,6 +19,7 @@ from file_register.reading import shown
 from organization.models import User
 from printing.errors import NoLayout
 from registry import sheets as activity_sheets
+from registry.cells.entries import BEFORE
 from registry.cells.lines import InlineField, PlacedComment, SheetLine
 from registry.cells.sheets import FilingSheet
 from registry.cells.states import CommentState
@@ -28,8 +29,6 @@ from registry.models import ActivityStatus, ActivityVersion
 from registry.procedure import filings
 from web.interview import Question
 from web.sheet_margins import Cell, SheetCells, read_sheet
-
-_BEFORE = "変更前"
 
 
 def questions_of(version: Version) -> dict[str, Question]:
@@ -167,7 +166,7 @@ class AnswerSheet(FilingSheet):
 
     @property
     def changed_lines(self) -> list[SheetLine]:
-        return [line for line in self.all_lines if _BEFORE in dict(line.earlier)]
+        return [line for line in self.all_lines if BEFORE in dict(line.earlier)]
 
     def read(self) -> list[SheetLine]:
         cells = self.sheet.cells if self.sheet else []
@@ -186,7 +185,7 @@ class AnswerSheet(FilingSheet):
         line.note = _note(line)
         line.missing = [label] if key in self.missing else []
         replaced = None if key in ("change_day", "my_number") else self.replaced  # which are of this filing alone
-        for name, state in {_BEFORE: replaced, "差戻し時": self.returned}.items():
+        for name, state in {BEFORE: replaced, "差戻し時": self.returned}.items():
             if state and (former := _wording(state, key, question)) != _wording(version, key, question):
                 line.earlier.append((name, former))
         return line

@@ -211,9 +211,7 @@ class FilingReviewView(FilingView, ReviewView):
             is_from_page = "return_reason" in request.POST
             if not (is_from_page and rules.is_refused_by_state(self.user, self.url_name, version)):
                 raise
-            filing = MovedFiling(
-                self.kind.short, version.name, filings.page_of(version), version.status, version.get_status_display()
-            )
+            filing = MovedFiling(self.kind.short, version.name, filings.page_of(version), version.get_status_display())
             return answer_late(request, "審査", filing, [ReviewForm(request.POST)])
 
     def save_comment(self, line: SheetLine, own: PlacedComment | None, text: str) -> None:

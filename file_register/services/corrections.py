@@ -12,7 +12,7 @@ from django.db.models import Q, QuerySet
 from django.utils import timezone
 
 from common.wareki import format_date
-from file_register import duties
+from file_register import duties, reading
 from file_register.kinds import UNDECIDED, FileStatus
 from file_register.models import FileActivity, PersonalFileVersion
 from file_register.services import steps
@@ -22,6 +22,7 @@ from file_register.services.locks import locked_file
 from file_register.services.published_copies import keep_published_words
 from file_register.services.publishing import record_due
 from history.writing import Actor, Write
+from organization import modules
 from organization.models import Department
 from registry.coming import TIMELINES, Plan
 from registry.corrections import ACTIVITIES
@@ -61,6 +62,16 @@ class Files(Register):
 
     def publish(self, version: Any, actor: Actor) -> None:
         record_due(locked_file(version.file), actor=actor)
+
+    def summary(self, version: Any) -> dict[str, Any]:
+        today = timezone.localdate()
+        facts = duties.as_filed(version, today)
+        return {
+            "lines": reading.filing_lines(facts),
+            "differences": reading.differences(version.replaces, version) if version.replaces else [],
+            "lacks_activity": modules.is_on("activities") and not version.activities,
+            "decision": duties.judged(facts, day=today)[0],
+        }
 
     def parts(self, version: Any) -> Any:
         return set(version.activities)

@@ -44,7 +44,13 @@ class UnsignedContracts(RecordRule):
         signed = OutsourcingVersion.objects.exclude(clauses_signed_on__start="")
         earlier = signed.filter(outsourcing=OuterRef("outsourcing"), valid_from__lt=OuterRef("valid_from"))
         running: QuerySet = OutsourcingVersion.objects.as_of(day)
-        is_signed_anew = Q(Exists(earlier)) & ~Q(contract_renewal=Renewal.AUTOMATIC)
+        # The former register did not record a signature, so there only another term shows a new contract.
+        migrated = OutsourcingVersion.objects.filter(outsourcing=OuterRef("outsourcing"), status=Status.MIGRATED)
+        earlier_term = migrated.filter(valid_from__lt=OuterRef("valid_from"))
+        is_new_term = Q(
+            Exists(earlier_term.exclude(contract_from=OuterRef("contract_from"))), contract_from__start__gt=""
+        )
+        is_signed_anew = (Q(Exists(earlier)) | is_new_term) & ~Q(contract_renewal=Renewal.AUTOMATIC)
         is_promised = Q(~Exists(earlier), answers__terms__icontains="clauses")
         return running.filter(is_signed_anew | is_promised, valid_from__gt=day - RECENT, clauses_signed_on__start="")
 

@@ -14,9 +14,7 @@ _MISSING = "F1"  # an empty cell says so itself
 def findings_of(checks: Checks, parts: Sequence[RecordVersion | Paper]) -> list[Finding]:
     """`parts` are the tabs."""
     found = [_finding(result, checks, parts) for result in checks.found]
-    urls = {answer.label: answer.url for answer in reversed(checks.reading.unconfirmed)}
-    labels = dict.fromkeys(answer.label for answer in checks.reading.unconfirmed)
-    return found + [Finding(label, "", Level.UNCONFIRMED, url=urls[label]) for label in labels]
+    return found + [Finding(answer.label, "", Level.UNCONFIRMED, url=answer.url) for answer in checks.newly_unconfirmed]
 
 
 def _finding(result: Checked, checks: Checks, parts: Sequence[RecordVersion | Paper]) -> Finding:

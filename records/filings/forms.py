@@ -2,10 +2,12 @@
 
 from collections.abc import Sequence
 from datetime import date
+from typing import cast
 
 from django import forms
 from django.http import QueryDict
-from django.utils.html import escape
+from django.utils import timezone
+from django.utils.html import escape, format_html
 
 from common.wareki import PartialDate, format_date
 from records.filings.topics import ITEM_FIELDS, Topic, day_field
@@ -13,17 +15,32 @@ from records.interview import stored
 from records.interview.cells import question_of
 from records.interview.forms import PageArguments, PageForm
 from records.interview.script import Question
-from records.models import RecordVersion
+from records.models import LinkageVersion, RecordVersion
 from records.models.grounds import NumberData, SensitiveData
+from records.models.parts import WithPeriod
+from records.proposals.late_filings import start_of
 from records.register.services.revisions import UNTOUCHED
-from records.review.comparing import text_of
 from records.sheets import data_categories
+from records.sheets.values import written
+from registry.coming import Plan
+from registry.plans.menu import plan_url
 from web.forms import day_box, text_box, token_field
 from web.interview import CHIPS
 
 _CATEGORIES = {"sensitive_data": SensitiveData.choices, "number_data": NumberData.choices}
 _FIRST_DAYS = ("period_from", "continues_from")
+_STARTS = {*_FIRST_DAYS, "linked_on"}
+_OTHER_PERIOD = {"period_from": "変更する日（末日を定める場合）", "continues_from": "変更する日（以降継続にする場合）"}
+_MOVE_LINK = '開始の日が変わる場合は、<a href="{}">日付の変更</a>から申請します。'
 _FROM_THIS_DAY = "この日から、変更後の内容になります。"
+
+
+def _is_coming_start(record: RecordVersion) -> bool:
+    """A change from a later day would leave the record in force from this one."""
+    if record.valid_from is None or record.valid_from <= timezone.localdate():
+        return False
+    first = record.linked_on if isinstance(record, LinkageVersion) else cast(WithPeriod, record).first_day
+    return not record.is_change or first.start == record.valid_from
 
 
 class CellForm:
@@ -108,17 +125,39 @@ class ChangeForm(CellForm):
 
     def __init__(self, data: QueryDict | None, record: RecordVersion, topic: Topic, day: date | None) -> None:
         super().__init__(data, record, topic)
+        is_continuing = day != record.valid_from
         fields = self.form.fields
         self.has_period = "period_from" in fields
+        self.coming_start = start_of(record) if _is_coming_start(record) and not is_continuing else None
         if self.has_period:
-            for name in _FIRST_DAYS:
-                self.form.initial[name] = format_date(day) if day and getattr(record, name) else ""
-                present = f"現在の記載：{text_of(record, name)}" if getattr(record, name) else ""
-                self.form[name].help_text = _FROM_THIS_DAY + escape(present)
+            self._ask_day_in_period(day)
         else:
             fields["starts_on"] = day_box("変更する日", initial=day, help_text=_FROM_THIS_DAY)
+        if self.coming_start:
+            link = format_html(_MOVE_LINK, plan_url(Plan(record, cast(date, record.valid_from))))
+            for name in fields.keys() & _STARTS:
+                self.form[name].help_text = link
         fields["reason"] = text_box("変更の理由", rows=2)
         fields["token"] = token_field()
+
+    def _ask_day_in_period(self, day: date | None) -> None:
+        """A start that is still to come stays in its field."""
+        record = self.record
+        if self.coming_start:
+            return
+        present = (
+            f"現在の期間（{written(cast(WithPeriod, record).first_day)}から）の途中の日なら、期間の初日は変わりません。"
+        )
+        for name in _FIRST_DAYS:
+            self.form.initial[name] = format_date(day) if day and getattr(record, name) else ""
+            self.form[name].label = "変更する日" if getattr(record, name) else _OTHER_PERIOD[name]
+            self.form[name].help_text = _FROM_THIS_DAY + escape(present)
+
+    def _refuse_moved_start(self, start: PartialDate) -> None:
+        given = self.form.cleaned_data
+        for name in given.keys() & _STARTS:
+            if given[name] and given[name].start not in (start.start, getattr(self.record, name).start):
+                self.form.add_error(name, "開始の日は、この欄では変更できません。「日付の変更」から申請してください。")
 
     @property
     def day_field(self) -> str:
@@ -144,7 +183,10 @@ class ChangeForm(CellForm):
         return arguments
 
     def is_valid(self) -> bool:
-        if super().is_valid() and not (self.changed_values or self.changed_answers):
+        is_valid = super().is_valid()
+        if is_valid and self.coming_start:
+            self._refuse_moved_start(self.coming_start)
+        if is_valid and not (self.changed_values or self.changed_answers):
             self.form.add_error(None, UNTOUCHED)
         elif self.form.is_valid() and self.starts_on is None:
             self.form.add_error("period_from", "変更後の内容になる日を入力してください。")

@@ -85,5 +85,9 @@ def revise_cell(
 
 
 def change_title(record: RecordVersion) -> str:
-    title = getattr(record, "subject", "") or record.proposal.title  # a 年度更新 is one proposal for many
+    """The title of a proposal for several sheets would name more than this change holds."""
+    title = getattr(record, "subject", "")
+    if not title:
+        is_alone = len(record.proposal.records()) == 1
+        title = record.proposal.title if is_alone else f"{record}に係る{kind_of(record).short}"
     return title.removesuffix(CHANGE_SUFFIX)[: 200 - len(CHANGE_SUFFIX)] + CHANGE_SUFFIX

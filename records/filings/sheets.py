@@ -17,10 +17,10 @@ from records.review.commenting import places_of
 from records.review.comparing import differs
 from records.review.services.completeness import missing_fields
 from records.sheets.kinds import kind_of
-from registry.cells.entries import note_earlier
+from registry.cells.entries import BEFORE, note_earlier
 from registry.cells.lines import InlineField, PlacedComment, Sentence, SheetLine
 from registry.cells.sheets import FilingSheet
-from web.sheet_margins import Cell, SheetCells, read_sheet
+from web.sheet_margins import Cell, SheetCells, former_texts, read_sheet
 
 
 class RecordSheet(FilingSheet):
@@ -49,7 +49,7 @@ class RecordSheet(FilingSheet):
         """Return its former states, each with its label. The clerk knows what was mended."""
         is_change = self.marks_change and not self.record.is_end
         replaced = filed_against(self.record) if is_change else None
-        states = {"変更前": replaced, "差戻し時": None if self.may_edit else self.returned}
+        states = {BEFORE: replaced, "差戻し時": None if self.may_edit else self.returned}
         return [(label, version) for label, version in states.items() if version]
 
     @cached_property
@@ -67,7 +67,7 @@ class RecordSheet(FilingSheet):
     def read(self) -> list[SheetLine]:
         lines = [self._line(cell) for cell in self.sheet.cells]
         for label, version in self.earlier:
-            note_earlier(lines, label, read_sheet(self.kind.sheet_code, version))
+            note_earlier(lines, label, former_texts(self.kind.sheet_code, self.record, version))
         printed = {line.key for line in lines}
         return lines + unprinted_lines(self.record, self.records, printed, self.earlier)
 

@@ -9,6 +9,7 @@ from common.fields import PartialDateField
 from common.rows import Column, RowsField
 from common.validators import long_text
 from common.volumes import validate_volume
+from common.wareki import PartialDate
 from records.models.criteria import Criterion
 from records.models.grounds import CURRENT_GROUNDS, Ground, UseForm
 from records.models.partners import Partner
@@ -38,15 +39,33 @@ ONE_PERIOD_WORDS = "期間と「以降継続」はどちらか一方のみ入力
 BACKWARDS_WORDS = "期間の末日は、初日より前にはできません。"
 
 
+class ChangeKind(models.TextChoices):
+    """What made a later version. Empty: it prints its own first day as that of the period."""
+
+    DATED = "dated", "変更する日のある変更"
+    RENEWAL = "renewal", "そのまま更新"
+
+
 class WithPeriod(models.Model):
-    """期間: from the first to the last day, or without an end."""
+    """期間: from the first to the last day, or without an end.
+
+    A change keeps its own day in `period_from` or `continues_from`. Within a running period, `period_began` is printed.
+    """
 
     period_from = PartialDateField("利用期間の初日", blank=True)
     period_to = PartialDateField("利用期間の末日", blank=True)
     continues_from = PartialDateField("以降継続の初日", blank=True)
+    period_began = PartialDateField("変更前から続く期間の初日", blank=True, editable=False)
+    change_kind = models.CharField("版の種別", max_length=8, choices=ChangeKind, blank=True, default="", editable=False)
 
     class Meta:
         abstract = True
+
+    @property
+    def first_day(self) -> PartialDate:
+        """Return the day from which the period runs, which may be before this version."""
+        first: PartialDate = self.period_began or self.period_from or self.continues_from
+        return first
 
 
 class WithPartner(models.Model):

@@ -193,16 +193,16 @@ def _omission(omitted: Iterable[tuple[str, Attachment]]) -> _Own:
 
 
 def _baseline(record: RecordVersion) -> Mapping[str, Any] | None:
-    """A change's period begins on the day of the change, which is not itself something that was changed."""
+    """Where a change begins its own period, that first day is not itself something that was changed."""
     before = baseline_of(record)
-    if before is None:
-        return None
+    if before is None or getattr(record, "period_began", None):
+        return before
     now = sheets.get(kind_of(record).sheet_code).values(record)
     starts = [name for name in ("period_from", "continues_from") if getattr(record, name, None) and before.get(name)]
     note = before["change_note"]
     if any(before[name] != now[name] for name in starts):
         note += "（期間の初日は、この変更が効力を生じる日）"
-    return {**before, **{name: now[name] for name in starts}, "change_note": note}
+    return {**before, **{name: now[name] for name in starts}, "period_began": "", "change_note": note}
 
 
 def _record(record: RecordVersion, today: date, prefix: str, marks_changes: bool) -> _Own:

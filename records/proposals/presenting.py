@@ -117,7 +117,8 @@ def facts(record: RecordVersion) -> list[tuple[str, str]]:
             lines.append(("結合変更年月日", f"{written(record.changed_on)}{change}"))
         lines += [("結合の末日", written(record.linked_until)), ("継続の定め", record.continuing_clause)]
     else:
-        lines = [("期間", _period(record)), ("審議会事項", bracket.strip("（）"))]
+        own_day = written(record.period_from or record.continues_from) if record.period_began else ""
+        lines = [("期間", _period(record)), ("変更する日", own_day), ("審議会事項", bracket.strip("（）"))]
     if isinstance(record, OutOfPurposeUseVersion):
         provider = f"{record.providing_department_name}　{record.providing_activity_name}"
         return [("提供する業務", provider.strip()), *((label, text) for label, text in lines if text)]
@@ -133,10 +134,10 @@ def _bracket(day: PartialDate, number: str) -> str:
 def _period(record: RecordVersion) -> str:
     clause = f"（{record.continuing_clause}）" if getattr(record, "continuing_clause", "") else ""
     if not record.continues_from.is_blank:
-        return f"{written(record.continues_from).removesuffix('以降継続')}以降継続{clause}"
+        return f"{written(record.first_day).removesuffix('以降継続')}以降継続{clause}"
     if record.period_from.is_blank:
         return ""
-    return f"{written(record.period_from)}から{written(record.period_to)}まで{clause}"
+    return f"{written(record.first_day)}から{written(record.period_to)}まで{clause}"
 
 
 def row_tables(record: Model) -> list[RowTable]:

@@ -3,9 +3,9 @@
 from collections.abc import Mapping
 from typing import Any
 
-from printing.cells import Filler, Values
+from printing.cells import Values
 from records.sheets.grounds import GROUND_PLACES, with_boxes
-from records.sheets.values import line_above
+from records.sheets.values import line_above, period_form
 
 CODE = "out-of-purpose-record"
 TEMPLATE = "records/_sheet_record.html"
@@ -21,7 +21,7 @@ def context(values: Values, layout: Mapping[str, Any], baseline: Values | None =
     codes of the Act's boxes, where these hold (records.sheets.grounds). With `baseline` (the same keys) what differs
     from it is marked.
     """
-    form = Filler(values, with_boxes(layout, values), baseline)
+    form = period_form(values, with_boxes(layout, values), baseline)
     rows = [
         form.number_row("using_number"),
         form.text_row("using_department"),

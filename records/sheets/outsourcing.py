@@ -3,9 +3,9 @@
 from collections.abc import Mapping
 from typing import Any
 
-from printing.cells import Filler, Values
+from printing.cells import Values
 from records.sheets.brackets import shows_bracket
-from records.sheets.values import line_above
+from records.sheets.values import line_above, period_form
 
 CODE = "outsourcing-record"
 TEMPLATE = "records/_sheet_record.html"
@@ -18,7 +18,7 @@ def context(values: Values, layout: Mapping[str, Any], baseline: Values | None =
     continues_from, continuing_clause, items, media, volume, subcontracts, contract, protection, council_date,
     consultation_number (the figure alone), responsible. With `baseline` (the same keys) what differs is marked.
     """
-    form = Filler(values, layout, baseline)
+    form = period_form(values, layout, baseline)
     lines = ["period", "continues", *(["clause"] if values.get("continuing_clause") else [])]
     council = form.phrase_row("council_date", ["council"], ["council_date", "consultation_number"])
     rows = [

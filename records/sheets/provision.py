@@ -3,9 +3,9 @@
 from collections.abc import Mapping
 from typing import Any
 
-from printing.cells import Filler, Values
+from printing.cells import Values
 from records.sheets.grounds import GROUND_PLACES, with_boxes
-from records.sheets.values import line_above
+from records.sheets.values import line_above, period_form
 
 CODE = "provision-record"
 TEMPLATE = "records/_sheet_record.html"
@@ -19,7 +19,7 @@ def context(values: Values, layout: Mapping[str, Any], baseline: Values | None =
     consultation_number, criterion_article, criterion_type, forms, forms_other, demanded_measures, responsible. With
     `baseline` (the same keys) what differs is marked.
     """
-    form = Filler(values, with_boxes(layout, values), baseline)
+    form = period_form(values, with_boxes(layout, values), baseline)
     lines = ["period", "continues", *(["clause"] if values.get("continuing_clause") else [])]
     rows = [
         form.number_row("activity_number"),

@@ -6,17 +6,18 @@ from typing import Any
 
 from common.rows import Column, date_in
 from common.wareki import PartialDate, format_date
-from printing.cells import Filler
+from printing.cells import Filler, Values
 from records.contracts.subcontract_consents import copied_consents
 from records.interview.script import in_cell
 from records.models import LinkageVersion, OutOfPurposeUseVersion, OutsourcingVersion, ProvisionVersion, RecordVersion
-from records.models.parts import SUBCONTRACTS, WithPartner, WithPeriod
+from records.models.parts import SUBCONTRACTS, ChangeKind, WithPartner, WithPeriod
 from records.sheets.brackets import bracket_values
 from records.sheets.grounds import ground_texts
 from records.sheets.kinds import OUT_OF_PURPOSE, PROVISION, is_judged_by_act, kind_of
 from records.sheets.legal_grounds import foreign_article
 
 OPEN_END = "以降継続"
+_DECISION = ("council_date", "consultation_number")
 _WEEKDAY = re.compile(r"（[月火水木金土日]）")
 _WRITTEN_OUT = re.compile(r"\s*(明治|大正|昭和|平成|令和)")
 
@@ -183,9 +184,14 @@ def _end(record: RecordVersion) -> dict[str, str]:
 
 
 def _first_start(record: RecordVersion) -> dict[str, str]:
-    """The period of a change begins on its own day. One query from the second change on."""
+    """Return what the line above a change says. One that begins its own period costs a query from the second on."""
     if not record.is_change or record.is_end or not isinstance(record, WithPeriod):
         return {}
+    if record.change_kind == ChangeKind.RENEWAL:
+        return {}
+    if record.period_began:
+        day_field = "continues_from" if record.continues_from else "period_from"
+        return {"period_began": on_paper(record.period_began).removesuffix(OPEN_END), "day_field": day_field}
     kind = kind_of(record)
     first: Any = record.replaces
     if first.is_change or first.is_superseded:
@@ -194,8 +200,29 @@ def _first_start(record: RecordVersion) -> dict[str, str]:
     return {"first_start": (written(first.period_from) or written(first.continues_from)).removesuffix(OPEN_END)}
 
 
+def has_change_line(wording: Mapping[str, Any]) -> bool:
+    """The wording of a sheet that was submitted earlier has no phrase for a change."""
+    return bool(wording["phrases"].get("first_start"))
+
+
+def period_form(values: Values, layout: Mapping[str, Any], baseline: Values | None) -> Filler:
+    """Return the filler of a sheet with a period. Each filing has its own decision, which is no change."""
+    if baseline is not None:
+        baseline = _as_printed(baseline, layout) | {name: values.get(name) for name in _DECISION}
+    return Filler(_as_printed(values, layout), layout, baseline)
+
+
+def _as_printed(values: Values, layout: Mapping[str, Any]) -> dict[str, Any]:
+    if not (values.get("period_began") and has_change_line(layout["wording"])):
+        return dict(values)
+    name = values["day_field"]
+    return {**values, name: values["period_began"], "change_day": values[name]}
+
+
 def line_above(form: Filler) -> str:
-    """What marks an end or a change. The wording of a sheet that was submitted earlier has no phrase for a change."""
+    """Return what marks an end or a change."""
+    if form.values.get("change_day"):
+        return f"（変更　{form.values['change_day']}）"
     if form.values.get("first_start"):
         return Filler(form.values, form.layout).fill(form.wording["phrases"].get("first_start", ""), box="first_start")
     return str(form.values.get("end", ""))

@@ -1,13 +1,15 @@
 """One version of an entry on its own page."""
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import NamedTuple
 
 from history.stories import Chapter
 from history.versions import VersionModel
 from registry.cells.lines import SheetLine
-from web.sheet_margins import SheetCells, read_sheet
+from web.sheet_margins import SheetCells, former_texts, read_sheet
+
+BEFORE = "変更前"
 
 
 class RowTable(NamedTuple):
@@ -38,12 +40,12 @@ class EntrySheet:
         self.sheet = read_sheet(code, self.version, baseline)
         self.lines = [SheetLine(cell.key, cell.label, cell.text, cell) for cell in self.sheet.cells]
         if baseline:
-            note_earlier(self.lines, "変更前", read_sheet(code, baseline))
+            note_earlier(self.lines, BEFORE, former_texts(code, self.version, baseline))
 
 
-def note_earlier(lines: Sequence[SheetLine], label: str, earlier: SheetCells) -> None:
+def note_earlier(lines: Sequence[SheetLine], label: str, texts: Mapping[str, str]) -> None:
     """Give each changed cell its former text, since words that were taken out leave no mark."""
-    texts = {cell.key: cell.text for cell in earlier.cells}
     for line in lines:
-        if texts.get(line.key, "") != line.text:
-            line.earlier.append((label, texts.get(line.key, "")))
+        is_own_day = line.key == "changed_on" and label == BEFORE  # which every change has anew
+        if line.key in texts and not is_own_day:
+            line.earlier.append((label, texts[line.key]))

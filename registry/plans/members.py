@@ -5,6 +5,7 @@ from dataclasses import replace
 from datetime import date, datetime
 from typing import Any, TypeAlias
 
+from common.wareki import PartialDate
 from history.errors import DomainError
 from organization.models import Department
 from organization.models.departments import successors_on
@@ -26,7 +27,9 @@ class PlanGone(DomainError):
 def member_for(plan: Plan) -> Member:
     """Return what a request stores of the plan."""
     timeline = plan.timeline
+    days = {"written": plan.written, "former_written": timeline.written_start(plan)}
     return {
+        **{name: day.serialise() for name, day in days.items() if day and day.basis != "day"},
         "key": plan.key,
         "version": plan.version.pk,
         "title": plan.title,
@@ -53,7 +56,9 @@ def plans_of(change: PlanChange, day: date) -> list[Plan]:
         has_own_day = change.on is None and "day" in member
         plan = _plan_on(member, date.fromisoformat(member["day"]) if has_own_day else day)
         stored = member.get("last_days" if day == change.day else "former_last_days", {})
-        found.append(replace(plan, last_days={name: date.fromisoformat(text) for name, text in stored.items()}))
+        last_days = {name: date.fromisoformat(text) for name, text in stored.items()}
+        written = member.get("written" if day == change.day else "former_written")
+        found.append(replace(plan, last_days=last_days, written=PartialDate.deserialise(written) if written else None))
     return found
 
 

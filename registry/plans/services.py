@@ -10,7 +10,7 @@ from django.db.models import Q, QuerySet
 from django.utils import timezone
 
 from common.municipality import localize
-from common.wareki import format_date
+from common.wareki import PartialDate, format_date
 from history.call_offs import CALL_OFF_START
 from history.errors import DomainError
 from history.writing import Actor, Write
@@ -103,11 +103,13 @@ def submit_plan_change(
     chosen: Collection[str] | None = None,
     last_days: Mapping[str, date | None] | None = None,
     is_duplicate: bool = False,
+    written: PartialDate | None = None,
 ) -> PlanChange:
     """予定の変更の申請: move `plan` to `on`, or with None call it off; `chosen` are the keys of what goes with it.
 
     Without `chosen`, an activity takes all of `together` along. `last_days` gives, by key, the new ends of sheets whose
-    start moves. `is_duplicate` calls off the whole entry. Raises OfficeOnly, and whatever its acceptance would today.
+    start moves. `is_duplicate` calls off the whole entry. `written` is the month that begins with `on`, where no day is
+    known. Raises OfficeOnly, and whatever its acceptance would today.
     """
     timeline = plan.timeline
     today = timezone.localdate()
@@ -119,12 +121,15 @@ def submit_plan_change(
         raise DomainError("業務の廃止に伴う変更です。業務の「変更する」から、廃止を取りやめてください。")
     if on == plan.day:
         raise ValidationError({"on": "現在の予定と同じ日です。変更後の日を入力してください。"})
-    change = PlanChange(title=_title(plan, on, is_duplicate), day=plan.day, on=on, reason=reason)
+    change = PlanChange(
+        title=_title(replace(plan, written=written), on, is_duplicate), day=plan.day, on=on, reason=reason
+    )
     if (change.is_late or is_duplicate) and not rules.may(actor, "accept_plan_change"):
         raise ValidationError({"on": str(OfficeOnly())}) if on else OfficeOnly()
     plans = [member for member in plans if rules.may_on(actor, SUBMIT, member.version)]
     if on:
         plans = _with_last_days(plans, on, last_days or {})
+        plans = [replace(member, written=written) if member.is_start else member for member in plans]
     change.members = [member_for(member) for member in plans]
     if is_duplicate:
         for stored, member in zip(change.members, plans, strict=True):
@@ -231,7 +236,7 @@ def _title(plan: Plan, on: date | None, is_duplicate: bool) -> str:
     if is_duplicate:
         return f"{plan.timeline.title(plan.version)}の{LATE_ACTIONS[STRIKE_DUPLICATE]}"
     if on:
-        return f"{plan.title}の日付の変更（{day}から{format_date(on - plan.offset)}へ）"
+        return f"{plan.title}の日付の変更（{day}から{plan.as_written(on - plan.offset).display()}へ）"
     return f"{plan.title}の取りやめ（{day}）"
 
 

@@ -11,8 +11,9 @@ from django.shortcuts import render
 from django.urls import path, reverse
 from django.views.decorators.http import require_safe
 
+from common.fields import PartialDateFormField
 from common.views import go_to
-from common.wareki import format_date
+from common.wareki import PartialDate, format_date
 from history.approvals import approval_lines
 from organization import rules
 from organization.http import SignedInRequest
@@ -22,7 +23,7 @@ from registry.plans import members, services
 from registry.procedure.forms import ReasonForm, UndoForm, day_field
 from registry.procedure.views import handed_on_message, links_to
 from web.editing import ServiceFormView
-from web.forms import StepForm, text_box
+from web.forms import ECHO, StepForm, text_box
 from web.menu import in_menu
 
 
@@ -65,6 +66,11 @@ class PlanChangeForm(StepForm):
             "最終日を入力します。" if plan.offset else f"この日から効力{'を失い' if plan.is_end else 'が生じ'}ます。"
         )
         self.fields["on"].help_text = f"例：R9.4.1。{meaning}"
+        if plan.timeline.written_start(plan):
+            help_text = "例：R9.4.1。日が未定の場合は「令和9年6月」のように入力します。その月の初日から効力が生じます。"
+            self.fields["on"] = PartialDateFormField(
+                label="変更後の日", widget=forms.TextInput(ECHO), help_text=help_text
+            )
         for name in ["on"] * calls_off + ["chosen"] * (not others):
             del self.fields[name]
 
@@ -82,9 +88,16 @@ class PlanChangeForm(StepForm):
 
     def arguments(self) -> dict[str, Any]:
         given = self.cleaned_data
-        on: date | None = given["on"] + self.plan.offset if "on" in given else None
-        last_days = {plan.key: given.get(services.last_day_field(plan)) for plan in self.plans}
-        return {"on": on, "chosen": given.get("chosen", []), "reason": given["reason"], "last_days": last_days}
+        day = given.get("on")
+        written = day if isinstance(day, PartialDate) else None
+        first_day: date | None = written.start if written else day
+        return {
+            "on": first_day and first_day + self.plan.offset,
+            "written": written if written and written.basis != "day" else None,
+            "chosen": given.get("chosen", []),
+            "reason": given["reason"],
+            "last_days": {plan.key: given.get(services.last_day_field(plan)) for plan in self.plans},
+        }
 
 
 class SubmitView(ServiceFormView):

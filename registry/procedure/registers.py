@@ -187,10 +187,14 @@ class Register(Timeline):
             self.set_end(version, on, self.abolition(version)[1], write)
             return
         if version.replaces_id is None and getattr(version, self.start_field).start == plan.day:
-            setattr(version, self.start_field, PartialDate.of(on))
+            setattr(version, self.start_field, plan.as_written(on))
             for one in [one for one in self.followers(version) if getattr(one, self.start_field).start == plan.day]:
-                store(one, write, **{self.start_field: PartialDate.of(on)})
+                store(one, write, **{self.start_field: plan.as_written(on)})
         self.set_start(version, on, on if version.registered_on == plan.day else version.registered_on, write)
+
+    def written_start(self, plan: Plan) -> PartialDate | None:
+        start: PartialDate = getattr(plan.version, self.start_field)
+        return start if plan.is_start and plan.version.replaces_id is None and start.start == plan.day else None
 
     def set_start(self, version: Any, on: date, registered_on: date | None, write: Write) -> None:
         """The version starts on `on`, and what it replaces ends then. Raises ValidationError."""

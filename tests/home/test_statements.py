@@ -22,6 +22,7 @@ from common.paging import PER_PAGE
 from history.dependencies import named_in
 from history.writing import SYSTEM
 from organization.models import Role, User
+from records.filings.links import question_url
 from records.models import LinkageVersion, OutOfPurposeUseVersion, Proposal
 from records.proposals.services import steps
 from records.sheets.kinds import KINDS, LINKAGE, OUT_OF_PURPOSE
@@ -142,7 +143,7 @@ def test_pages_of_one_thing_ask_as_much_in_a_full_register_as_in_an_empty_one_an
     ]
     for_the_writer = [
         reverse("view_proposal", args=[draft.proposal_id]),
-        reverse("edit_record", args=[LINKAGE, draft.pk]),
+        question_url(draft, cell="purpose"),
         reverse("edit_proposal", args=[draft.proposal_id]),
         reverse("create_proposal"),
     ]
@@ -211,7 +212,7 @@ def test_a_file_asks_as_much_for_six_sheets_as_for_two(ward: BenchWard) -> None:
     proposal = ward.draft.proposal
     urls = [
         reverse("view_proposal", args=[proposal.pk]),
-        reverse("edit_record", args=[LINKAGE, ward.draft.pk]),
+        question_url(ward.draft, cell="purpose"),
         reverse("edit_proposal", args=[proposal.pk]),
     ]
     rows.add_sheets(proposal, kind=OUT_OF_PURPOSE, count=1, actor=ward.clerk)

@@ -16,6 +16,7 @@ from notices.models import Notice
 from notices.services import tell
 from organization.models import Role, User
 from organization.permissions.outcomes import OUTCOMES
+from records.proposals.services.locks import file_version
 from records.proposals.services.steps import request_approval
 from registry.services import return_activity, submit_activity
 from tests.organization.factories import DepartmentFactory, person
@@ -42,7 +43,7 @@ def test_a_request_for_approval_is_read_for_every_head_once_anybody_has_settled_
     tell(head, "ほかのお知らせ", settled.get_absolute_url())
     client.force_login(clerk if step == "withdraw_proposal" else head)
     url = reverse(step, args=[settled.pk])
-    version = client.get(url).context["form"]["version"].value()
+    version = file_version(settled)
     assert client.post(url, {"reason": "見直しのため", "version": version}).status_code == 303
     left = Notice.objects.filter(user__in=[head, other_head], read_at=None, text__contains="承認依頼")
     assert [one.url for one in left] == [waiting.get_absolute_url()] * 2

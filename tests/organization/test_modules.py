@@ -150,7 +150,7 @@ def test_an_activity_and_the_manual_name_no_module_that_is_off(client):
     pk = registered_activity(number_as_printed="").activity_id
     client.force_login(person(Role.OFFICE))
     words = {
-        reverse("view_activity", args=[pk]): ["記録票", "電算結合"],
+        reverse("view_activity", args=[pk]): ["記録票"],
         reverse("view_impact", args=["activity", pk]): ["電算結合", "外部委託"],
         reverse("manual"): ["審議会事務局", "会議を準備する"],
     }

@@ -1,7 +1,7 @@
 """変更箇所: phrases, not stray characters, are marked (domain.md §3.9)."""
 
 import pytest
-from hypothesis import given
+from hypothesis import example, given
 from hypothesis import strategies as st
 
 from printing import marks
@@ -64,7 +64,7 @@ def marked(text, baseline):
         ("登録する。", "登録する。情報はサーバに保管する。", "登録する。【情報はサーバに保管する。】"),
         ("", "一行目である。\n二行目（三行まで）", "【一行目である。】\n【二行目（三行まで）】"),
         ("約20,000件", "約21,000件", "【約21,000件】"),
-        ("がぎ、辻󠄀村長の意見", "がぎ、辻󠄁村長の意見", "【がぎ、辻󠄁村長】の意見"),
+        ("がぎ、辻󠄀村長の意見。", "がぎ、辻󠄁村長の意見。", "【がぎ、辻󠄁村長】の意見。"),
         ("氏名、住所", "氏名・住所", "【氏名】・住所"),
         ("同じ", "同じ", "同じ"),
         ("", "新しい", "【新しい】"),
@@ -100,6 +100,7 @@ def test_only_a_changed_text_has_marks_and_neighbours_differ_in_kind(text, basel
 
 
 @given(st.text("かぎ辻󠄀、。1", max_size=30), st.text("かぎ辻󠄀、。1", max_size=30))
+@example("、\u3099", "1")
 def test_no_mark_starts_between_a_character_and_its_sign(text, baseline):
     pieces = marks.runs(text, baseline)
     assert not any(run.text[0] in "゙󠄀" for run in pieces[1:])

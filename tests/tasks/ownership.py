@@ -153,6 +153,7 @@ EXEMPT = {
     "notices.Job": "the worker moves it, and notifies whoever started it",
     "django_tasks_database.DBTaskResult": "the worker's queue",
     "exchange.ImportRun": "an upload has written nothing until it is applied, and may be abandoned",
+    "file_register.CellComment": "a remark on a version, whose filing is the task",
     "disclosures.Mark": "a box on a page of a copy, which is its request's task",
 }
 

@@ -84,7 +84,7 @@ def test_an_unfinished_file_does_not_leave_the_department():
 def test_the_step_shows_what_the_checks_found_and_warnings_stop_nobody():
     clerk, address = signed_in("shuno-tanto"), f"/proposals/{collection_draft(**FILLED).proposal_id}/request_approval/"
     answer = clerk.get(address)
-    assert any("提出前の点検" in heading for heading in texts(answer, "//h1|//h2|//h3"))
+    assert "注意" in "".join(texts(answer, "//*[@id='checks']/summary"))
     (form,) = html.fromstring(answer.text).xpath("//main//form[.//button[contains(., '承認依頼')]]")
     sent = clerk.post(address, dict(form.form_values()))
     assert "課長に承認を依頼しました。" in clerk.get(sent["Location"]).text

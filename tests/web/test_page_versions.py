@@ -113,7 +113,11 @@ def version_in(response, url):
     """The field of the form that posts to `url`."""
     forms = re.findall(r'<form([^>]*method="post"[^>]*)>(.*?)</form>', response.text, re.S)
     is_here = response.request["PATH_INFO"] == url.partition("?")[0]
-    form = next(body for tag, body in forms if f'action="{url}"' in tag or (is_here and "action=" not in tag))
+    form = next(
+        body
+        for tag, body in forms
+        if re.search(rf'action="{re.escape(url)}[?"]', tag) or (is_here and "action=" not in tag)
+    )
     return {FIELD: unescape(re.search(f'name="{FIELD}" value="(.+?)"', form)[1])}
 
 

@@ -4,17 +4,19 @@ from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from datetime import date
 from functools import partial
+from typing import cast
 
 from django.db.models import Model, QuerySet
 from django.urls import reverse
 
 from audits.sheet_history.approvals import RENEWALS, Request, renewal_requests
-from audits.sheet_history.fields import Snapshot, TracedField, column
+from audits.sheet_history.fields import Snapshot, TracedField, column, day_text
 from audits.sheet_history.registers.base import Comment, Entry, PageLink
 from audits.sheet_history.writes import Write, read_writes
 from records.filings.topics import column_of, day_field
 from records.interview import script, stored
 from records.models import CommentState, PeriodEnd, RecordVersion, RenewalBatch, RenewalLine, ReviewComment
+from records.models.parts import WithPeriod
 from records.register.services.revisions import START_FIELDS
 from records.sheets.kinds import LINKAGE, OUTSOURCING, RecordKind
 from web.sheet_margins import SheetCells, read_sheet
@@ -53,7 +55,11 @@ class RecordEntry(Entry[RecordVersion]):
                 starts_blank = field.name in (*kind.not_copied, *_OF_EACH_VERSION)
                 label = kind.label_of(field.name)
                 traced = column(kind.model, field.name, field.cell, label, starts_blank=starts_blank)
+                if field.name in ("period_from", "continues_from"):
+                    traced = replace(traced, read=partial(_first_day, field.name))
                 yield replace(traced, holds_first_day=partial(_holds_first_day, field.name))
+        if kind is not LINKAGE:
+            yield TracedField("starts_on", "変更する日", "", _own_day, starts_blank=True)
 
     def _answers(self) -> Iterator[TracedField]:
         for page in script.pages()[self.kind.code]:
@@ -118,8 +124,20 @@ class RecordEntry(Entry[RecordVersion]):
 def _holds_first_day(name: str, change: Model) -> bool:
     if name not in START_FIELDS or not isinstance(change, RecordVersion):
         return False
+    if name != "applied_on" and getattr(change, "period_began", None):
+        return False
     day = getattr(change, name).start
     return bool(day and day == getattr(change, day_field(change)).start)
+
+
+def _first_day(name: str, snapshot: Snapshot) -> str:
+    version = cast(WithPeriod, snapshot.version)
+    return day_text(version.first_day) if getattr(version, name) else ""
+
+
+def _own_day(snapshot: Snapshot) -> str:
+    version = cast(WithPeriod, snapshot.version)
+    return day_text(version.period_from or version.continues_from) if version.period_began else ""
 
 
 def _answer_text(question: script.Question, snapshot: Snapshot) -> str:

@@ -11,6 +11,7 @@ from common.wareki import BLANK, PartialDate
 from history.errors import DomainError
 from organization.models import Department, User
 from records.models import EndingAnswer, OutsourcingVersion, PeriodEnd, Proposal, RenewalBatch, RenewalLine
+from records.models.parts import ChangeKind
 from records.models.renewals import RenewalChoice
 from records.proposals.services.errors import RecordContradictory
 from records.proposals.services.locks import lock_proposal
@@ -85,6 +86,7 @@ class Effects:
         for line, record in zip(lines, next_versions(lines, proposal), strict=True):
             line.proposal = proposal
             record.status, record.route = Status.NOTIFIED, Route.NOTIFICATION
+            record.change_kind = ChangeKind.RENEWAL
             try:
                 if problems := contradictions(record):
                     raise RecordContradictory(problems)

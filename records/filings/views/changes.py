@@ -18,6 +18,7 @@ from organization import rules
 from records.filings import services
 from records.filings.forms import ChangeForm
 from records.filings.links import question_url, sheet_url
+from records.filings.same_partner import values_like
 from records.filings.sheets import RecordSheet
 from records.filings.topics import Topic, extension_topic, find_topic
 from records.filings.views.base import cell_url, go_to_cell, question_context
@@ -110,6 +111,8 @@ class ReviseRecordView(RecordFormView):
         record = self.object
         asked = ChangeForm(data, record, topic, self.known_day)
         form = self.new_sections.form(lambda: asked.form)
+        if data is None:
+            form.initial.update(values_like(self.request.GET.get("like", ""), self.user))
         context = question_context(asked) | {"back_url": question_url(record)}
         if asked.is_valid():
             with refusals_in(form):

@@ -22,6 +22,7 @@ from records.planning.services.activity_transfers import follow_link
 from records.proposals.services.errors import EndHasNoSheet
 from records.proposals.services.locks import lock_proposal, locked_record
 from records.proposals.services.titles import follow_sheets, title_of_contract
+from records.register.running_periods import follow_period
 from records.sheets import sharing
 from records.sheets.contract_titles import contract_title
 from records.sheets.kinds import RecordKind, kind_of
@@ -200,6 +201,7 @@ def _write(record: RecordVersion, values: dict[str, Any], actor: Actor, same_com
     _follow_day(record)
     kind_of(record).derive(record)
     follow_company(record, saved, same_company)
+    follow_period(record)
     if (after := _columns(record)) == before:
         return
     if not all(map(looks_same, before.values(), after.values())):

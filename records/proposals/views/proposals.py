@@ -14,6 +14,7 @@ from organization import rules
 from records.contracts.forms.company_question import MARKER
 from records.contracts.supervising import earlier_parts
 from records.filings.links import sheet_url
+from records.filings.same_partner import left_sheets
 from records.interview.services import add_missing_sheet
 from records.interview.steps import steps_of
 from records.models import Proposal
@@ -61,6 +62,7 @@ def view_proposal(request: HttpRequest, pk: int) -> HttpResponse:
         "cards": sheets,
         "papers": papers,
         "late": late_filing(proposal, records),
+        "left_sheets": left_sheets(records, request.user),
         "may_explain": "explain_late_filing" in rights,
         "self_approver": self_approver_of(proposal),
         "steps": Progress(proposal, sheets, papers, unsaved, rights, registrations).steps(),

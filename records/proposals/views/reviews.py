@@ -14,6 +14,7 @@ from organization.paper_approvals import works_alone
 from records.filings.comments import OWN, own_reason, wordings_of
 from records.filings.links import question_url, sheet_url
 from records.filings.pages import filing_of, labels_of
+from records.filings.same_partner import left_sheets
 from records.filings.sheets import PaperSheet, RecordSheet
 from records.models import OutOfPurposeUseVersion, Proposal, ReviewComment
 from records.planning.deadlines import submission_deadline
@@ -114,6 +115,7 @@ class FilingView(StepView):
             "foreseen": foreseen(self.records, self.today),
             "duplicates": near_duplicates(self.records),
             "late": self.late,
+            "left_sheets": left_sheets(self.records, self.user),
             "self_approver": self_approver_of(self.proposal),
             "obstacle": self.get_obstacle(),
         }

@@ -64,8 +64,7 @@ class StepView(ServiceFormView):
 
     def _too_late(self) -> HttpResponse:
         proposal = self.proposal
-        state = proposal.shown_state
-        filing = MovedFiling("案件", proposal.title, proposal.get_absolute_url(), state.code, state.label)
+        filing = MovedFiling("案件", proposal.title, proposal.get_absolute_url(), proposal.shown_state.label)
         forms = [self.form_class(self.request.POST), self.late_form_class(self.request.POST)]
         return answer_late(self.request, self.title, filing, forms)
 

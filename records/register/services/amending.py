@@ -10,12 +10,13 @@ from django.utils import timezone
 
 from common.wareki import BLANK, PartialDate
 from history.once import once, sent_before
-from history.writing import Actor
+from history.writing import Actor, Write
 from organization.models.departments import heir_for
 from records.contracts.companies import note_corrected_name
 from records.importing.services.migrating import require_essentials
 from records.interview.stored import lasting
 from records.models import Proposal, RecordVersion
+from records.models.parts import ChangeKind, WithPeriod
 from records.models.record_versions import end_in_effect, under_way
 from records.planning.services.activity_transfers import follow_link
 from records.proposals.services.drafting import create_proposal
@@ -23,8 +24,9 @@ from records.proposals.services.errors import AlreadyChanged, ChangeUnderWay, En
 from records.proposals.services.locks import locked_record
 from records.proposals.services.routes import offered_routes
 from records.register import facts
-from records.register.services.errata import carry_into_change, columns_of, fill_in, require_slip, with_evidence
-from records.register.services.revisions import set_start
+from records.register.running_periods import carry_period, follow_period
+from records.register.services.errata import CARRY, carry_into_change, columns_of, fill_in, require_slip, with_evidence
+from records.register.services.revisions import START_FIELDS, set_start
 from records.register.services.validity import put_into_force, require_room
 from records.review.services.completeness import require_complete
 from records.sheets.kinds import kind_of
@@ -79,6 +81,9 @@ def add_change(
         set_start(draft, starts_on)
         facts.take(draft, facts.outdated([draft], timezone.localdate())[0])
     kind_of(record).derive(draft)
+    if starts_on is not None and isinstance(draft, WithPeriod):
+        draft.change_kind = ChangeKind.DATED
+        follow_period(draft)
     return draft.store_as(actor, action=action, reason=reason)
 
 
@@ -170,6 +175,7 @@ def correct_record(
     fill_in(record, values, before)
     note_corrected_name(record, stored, same_company)
     kind_of(record).derive(record)
+    follow_period(record)
     record.route = route  # the office's choice at the acceptance; what is written suggests another at most
     if was_offered and route not in offered_routes(record, record.proposal.form_date):
         raise RouteDoesNotFit("正誤では、手続区分が変わる根拠に訂正できません。変更の案件を作成してください。")
@@ -181,6 +187,8 @@ def correct_record(
     reason = with_evidence(reason, evidence)
     put_into_force(record, actor=actor, action="correct_record", reason=reason)
     carry_into_change(record, changed, before, actor=actor, reason=reason)
+    if not START_FIELDS.isdisjoint(changed):
+        carry_period(record, Write(actor, CARRY, reason))
     follow_link(record, actor)
     if set(changed) - kind_of(record).slips:
         announce_correction(record)

@@ -9,7 +9,7 @@ from django.db.models import Q, QuerySet
 from django.urls import reverse
 from django.utils import timezone
 
-from common.wareki import PartialDate, format_date
+from common.wareki import BLANK, PartialDate, format_date
 from history.errors import DomainError
 from history.writing import Actor, Write
 from organization.locks import lock_rows
@@ -20,6 +20,7 @@ from records.contracts.partner_names import bare_name
 from records.interview import stored
 from records.models import Proposal, RecordVersion
 from records.models.record_versions import end_in_effect, under_way
+from records.proposals.late_filings import start_of
 from records.proposals.services.notifications import notify
 from records.proposals.services.routes import offered_routes
 from records.proposals.services.settling import bracket_of
@@ -36,6 +37,7 @@ from registry.duplicates import is_nearly_same
 from registry.procedure.steps import store
 
 _DAY = timedelta(days=1)
+_REPEATED_STARTS = ("linked_on", "period_began", "contract_from")
 _LAST_DAYS = ("period_to", "linked_until", "contract_to")
 
 
@@ -150,6 +152,9 @@ class Sheets(Timeline):
         lock_rows(Proposal.objects.filter(pk__in=self.versions(version).values("proposal")))
         lock_rows(self.versions(version))
 
+    def written_start(self, plan: Plan) -> PartialDate | None:
+        return start_of(plan.version) if plan.is_start else None
+
     def last_days(self, plan: Plan) -> dict[str, date]:
         ends = {name: getattr(plan.version, name).end for name in _LAST_DAYS if name in self.kind.editable}
         return {name: day for name, day in ends.items() if plan.is_start and day and day >= plan.day}
@@ -256,7 +261,8 @@ class Sheets(Timeline):
         else:
             self._move_start(plan, on, write)
         validity.realign(sheet, write)
-        self._notify_provider(sheet, f"{plan.title}の日が、{format_date(on - plan.offset)}に変わりました。", write)
+        day = plan.as_written(on - plan.offset).display()
+        self._notify_provider(sheet, f"{plan.title}の日が、{day}に変わりました。", write)
 
     def _move_start(self, plan: Plan, on: date, write: Write) -> None:
         """With the versions that it has superseded."""
@@ -280,24 +286,29 @@ class Sheets(Timeline):
         if since and on <= since:
             raise DomainError(f"前の記録票の効力発生日（{format_date(since)}）より後の日にしてください。")
         for one in self.versions(sheet).filter(valid_from=old) if sheet.valid_from else [sheet]:
-            for name in {*START_FIELDS, "linked_on", "contract_from"}.intersection(self.kind.editable):
-                first = getattr(one, name).start
-                if first == old or (first and first > on and name in START_FIELDS):
-                    setattr(one, name, PartialDate.of(on))
+            self._rewrite_start(one, plan, on)
             if one.valid_from:
                 one.valid_from = on
                 one.valid_to = on if one.is_superseded else validity.earlier(until, one.consent_until)
                 validity.require_only_one(one, on, until)
             store(one, write, lock=one.lock + 1, **last_days)
-        self._move_repeated([one for one in others if one.valid_from > old], old, on, write)
+        later = [version for version in others if version.valid_from > old]
+        self._move_repeated(later, old, plan.as_written(on), write)
         if not sheet.valid_from and sheet.replaces:
             validity.require_room(on, sheet.replaces)
 
-    def _move_repeated(self, later: Sequence[Version], old: date, on: date, write: Write) -> None:
-        """Later versions repeat the day on which the linkage or the contract began."""
-        for name in {"linked_on", "contract_from"}.intersection(self.kind.editable):
-            for one in (one for one in later if getattr(one, name).start == old):
-                store(one, write, **{name: PartialDate.of(on)})
+    def _rewrite_start(self, version: Version, plan: Plan, on: date) -> None:
+        for name in (*START_FIELDS, *_REPEATED_STARTS):
+            first = getattr(version, name, BLANK).start
+            if first == plan.day or (first and first > on and name in START_FIELDS):
+                setattr(version, name, plan.as_written(on))
+
+    def _move_repeated(self, later: Sequence[Version], old: date, on: PartialDate, write: Write) -> None:
+        """Later versions repeat the day on which the linkage, the period or the contract began."""
+        for name in _REPEATED_STARTS:
+            for version in later:
+                if getattr(version, name, BLANK).start == old:
+                    store(version, write, **{name: on})
 
     def call_off(self, plan: Plan, write: Write) -> None:
         if plan.is_end:

@@ -12,6 +12,7 @@ from django.utils.safestring import SafeString
 from common.fields import StartTransform
 from common.templatetags.ui import chip, state_chip
 from common.templatetags.wording import wareki_dense
+from common.wareki import PartialDate
 from organization.department_names import full_name_of
 from records.importing.identifying import subject_of
 from records.models import RecordVersion
@@ -35,15 +36,17 @@ def _council(record: Any) -> str:
     return " ".join(filter(None, parts))
 
 
-def _period(record: Any) -> str:
+def _period(record: Any, began: PartialDate | None = None) -> str:
     if record.continues_from:
-        return f"{wareki_dense(record.continues_from)}から"
+        return f"{wareki_dense(began or record.continues_from)}から"
     goes_on = "（継続）" if getattr(record, "continuing_clause", "") else ""
-    return f"{wareki_dense(record.period_from)}〜{wareki_dense(record.period_to)}{goes_on}"
+    return f"{wareki_dense(began or record.period_from)}〜{wareki_dense(record.period_to)}{goes_on}"
 
 
 def _shown_period(record: RecordVersion) -> str:
     """「R9.2.15から」 alone would read as the day on which the contract began."""
+    if began := getattr(record, "period_began", None):
+        return _period(record, began)
     is_later_part = record.is_change and getattr(record, "continues_from", None)
     return _period(record) + ("（変更後）" if is_later_part else "")
 
@@ -153,7 +156,7 @@ def _grounds(record: Any) -> str:
 EXTRA = {code: _extra(kind) for code, kind in KINDS.items()}
 _ALL = ["activity__number", "activity_name", "department_name", "status", "valid_from", "valid_to", "ends_on"]
 _GROUNDS = ["criterion_type", "grounds", "applied_on"]
-_DATED = [*_ALL, "continues_from", "period_from", "period_to", "route", "replaces"]
+_DATED = [*_ALL, "continues_from", "period_from", "period_to", "period_began", "route", "replaces"]
 FIELDS = {
     LINKAGE.code: [*_ALL, "partner_name", "linked_on", "changed_on", "replaces", "council_date", "consultation_number"],
     OUT_OF_PURPOSE.code: [*_DATED, "providing_activity_name", "providing_department_name", *_GROUNDS],

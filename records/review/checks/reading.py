@@ -7,11 +7,13 @@ from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from enum import Enum
 from functools import cached_property
+from typing import cast
 
 from django.db.models import Model
 from django.urls import reverse
 
 from common.rows import RowsField
+from records.contracts.company_values import changes_company
 from records.interview import script
 from records.interview.unconfirmed import Unconfirmed, confirmed_part, says_unknown, unconfirmed_of
 from records.models import Paper, Proposal, RecordVersion
@@ -131,6 +133,15 @@ class Reading:
     def only_ends(self) -> bool:
         """Whether it does nothing but end records."""
         return bool(self.records) and not self.papers and all(record.is_end for record in self.records)
+
+    @cached_property
+    def before_change(self) -> "Reading | None":
+        """Return the same of the sheets that it changes. None if it also files a new sheet, or another company."""
+        changes = [record for record in self.records if not record.is_end]
+        if not changes or any(not record.is_change or changes_company(record) for record in changes):
+            return None
+        replaced = [cast(RecordVersion, record.replaces) for record in changes]
+        return Reading(self.proposal, replaced, (), self.clauses_id)
 
     @cached_property
     def settled(self) -> set[str]:

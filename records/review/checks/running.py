@@ -12,6 +12,8 @@ from records.review.checks.reading import Reading
 from records.sheets.kinds import RecordKind
 
 _UNDECIDED = "K12"  # whatever is 未確認 is not settled either
+_LATE = "F12"  # 事後届出 is about each filing
+_GROUNDS = "K11"  # of every change it asks one thing more
 
 
 @dataclass(frozen=True)
@@ -27,6 +29,7 @@ class Checked:
     changed_after: bool
     lock: int = 0
     unconfirmed: tuple[Unconfirmed, ...] = ()  # what keeps it from being passed, whatever was found or answered
+    is_earlier: bool = False  # the sheets that this proposal changes had the same warning
 
     @property
     def words(self) -> str:
@@ -46,7 +49,7 @@ class Checked:
     @property
     def is_open(self) -> bool:
         """Whether somebody has to do something: to mend it, or to answer."""
-        return self.finding is not None and self.answer is None
+        return self.finding is not None and self.answer is None and not self.is_earlier
 
 
 @dataclass(frozen=True)
@@ -59,8 +62,28 @@ class Checks:
     @cached_property
     def found(self) -> list[Checked]:
         """What was found: first what keeps the file back, then what is open, then what is answered."""
-        found = [one for one in self.results if one.finding is not None]
+        found = [result for result in self.results if result.finding is not None and not result.is_earlier]
         return sorted(found, key=lambda one: (not one.is_stop, one.is_answered))
+
+    @cached_property
+    def earlier(self) -> list[Checked]:
+        """The warnings that a change has only inherited."""
+        return [result for result in self.results if result.is_earlier]
+
+    @cached_property
+    def newly_unconfirmed(self) -> list[Unconfirmed]:
+        """What is 未確認, and was not so before the change."""
+        before = self.reading.before_change
+        inherited = {answer.label for answer in before.unconfirmed} if before else set()
+        return [answer for answer in self.reading.unconfirmed if answer.label not in inherited]
+
+    @cached_property
+    def earlier_unconfirmed(self) -> list[Unconfirmed]:
+        return [answer for answer in self.reading.unconfirmed if answer not in self.newly_unconfirmed]
+
+    @property
+    def earlier_count(self) -> int:
+        return len(self.earlier) + len(self.earlier_unconfirmed)
 
     @cached_property
     def stops(self) -> list[Checked]:
@@ -130,7 +153,19 @@ def _checked(rule: Rule, reading: Reading, row: CheckAnswer | None) -> Checked:
     answer = None if row is None or row.is_taken_back else row
     changed = answer is not None and answer.text_digest != digest_of(rule, reading, finding)
     unconfirmed = tuple(one for one in reading.unconfirmed if rule.code in (one.check, _UNDECIDED))
-    return Checked(rule, finding, answer, changed, row.lock if row else 0, unconfirmed)
+    is_earlier = finding is not None and answer is None and _was_found_before(rule, finding, reading)
+    return Checked(rule, finding, answer, changed, row.lock if row else 0, unconfirmed, is_earlier)
+
+
+def _was_found_before(rule: Rule, finding: Finding, reading: Reading) -> bool:
+    before = reading.before_change
+    if before is None or rule.level is Level.STOP or rule.code == _LATE or not rule.asks(before):
+        return False
+    former = finding_of(rule, before)
+    if former is None or rule.code == _GROUNDS:
+        return former is not None
+    has_no_more = set(finding.parts) <= set(former.parts) and set(finding.lines) <= set(former.lines)
+    return has_no_more and former.fill == finding.fill
 
 
 def finding_of(rule: Rule, reading: Reading) -> Finding | None:

@@ -36,6 +36,8 @@ def _also_missing(record: LinkageVersion) -> Iterator[str]:
 def _contradictions(record: LinkageVersion) -> Iterator[str]:
     over = record.over_outsourcing
     first, _ = _period(record)
+    if record.is_change and first and (record.linked_on.start or first) > first:
+        yield "結合年月日が、結合変更年月日より後です。開始の日は、記録票の「日付の変更」で改めてください。"
     if over is not None and first is not None and not over.versions.as_of(first).exists():
         yield f"経由する外部委託「{over}」は、結合の開始日に効力がありません。"
 

@@ -1,0 +1,24 @@
+"""Finds the figures that number the items of a list, as in 「1氏名、2住所」."""
+
+import re
+from itertools import pairwise
+
+_NUMBERED = re.compile(
+    r"(?:^|(?<=[、，\n]))[ \u3000]*"
+    r"(?P<number>(?P<figure>\d{1,3})(?!\d|[.,，．]\d)[.．)）]?[ \u3000]*)"
+    r"(?=(?P<item>\w[^、，\n]*|[（(「【][^、，\n]*))"
+)
+
+
+def item_numbers(text: str) -> list[tuple[int, int]]:
+    """Return where each starts and ends. Figures are numbers only if they run 1, 2, 3, anew on any line."""
+    found = list(_NUMBERED.finditer(text))
+    expected = 0
+    for match in found:
+        figure = int(match["figure"])
+        starts_list = figure == 1 and text[: match.start()][-1:] in ("", "\n")
+        if not (starts_list or figure == expected > 1):
+            return []
+        expected = figure + 1
+    is_counted = any(first["item"] == second["item"] for first, second in pairwise(found))  # 1歳児、2歳児
+    return [] if is_counted else [match.span("number") for match in found]

@@ -1,0 +1,206 @@
+"""A change says what changed, and from when, and nothing else."""
+
+from datetime import date, timedelta
+
+import pytest
+from django.urls import reverse
+from django.utils import timezone
+from lxml import html
+
+from common.wareki import PartialDate, format_date
+from councils.papers import filing_summary
+from history.writing import SYSTEM
+from organization.models import Role
+from records.contracts.services import renewals
+from records.filings.links import question_url
+from records.models import OutsourcingVersion
+from records.papers import packet
+from records.proposals.presenting import sheet_fragment
+from records.proposals.services import settling, steps
+from records.proposals.services.errors import RecordContradictory
+from records.register.services.amending import correct_record
+from records.sheets.kinds import KINDS, LINKAGE, OUTSOURCING, kind_of
+from records.states import Route, Status
+from registry.coming import Plan
+from registry.misfits import queries
+from registry.models import PlanChange
+from registry.plans import services as plans
+from registry.plans.menu import plan_url
+from tests.organization.factories import person
+from tests.records import contracts
+from tests.records import factories as made
+from tests.records.registers import SOON, Activity, File
+from tests.records.test_filings import CATEGORIES, cell, clerk_of, press
+from tests.reverses.running import clock
+from tests.visiting import Visitor, words_of
+
+pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("module_layouts")]
+OWN_DAY = {"changed_on", "applied_on"}
+
+
+def change(record, key, day=SOON, **typed):
+    """File it from the cell. Returns the draft and the clerk's sheet."""
+    clerk = clerk_of(record.proposal)
+    question = clerk.open(question_url(record, cell=key))
+    page = press(clerk, question, "変更の案件を作成", **{"starts_on": str(day), "reason": "見直しのため"} | typed)
+    assert page.status == 200, str(page)
+    return record.replaced_by.get(), page
+
+
+def accept(proposal):
+    proposal = steps.approve_proposal(steps.request_approval(proposal, actor=SYSTEM), actor=SYSTEM)
+    for use in proposal.outofpurposeuseversions.all():
+        steps.confirm_provision(use, actor=SYSTEM)
+    settling.accept_proposal(proposal, actor=SYSTEM, routes=dict.fromkeys(proposal.records(), Route.NOTIFICATION))
+    return proposal.records()
+
+
+def running(kind=OUTSOURCING, **values):
+    period = {} if kind is LINKAGE else {"period_from": "", "period_to": "", "continues_from": "令和5年6月1日"}
+    return accept(made.draft(kind, **made.UNDER_THE_ACT.get(kind.code, {}) | period | values))[0]
+
+
+def marked_cells(page):
+    rows = page.root.xpath("//tr[@id][.//*[contains(@class, 'chg') or @class='earlier'][not(.//a)]]")
+    return {row.get("id").removeprefix("cell-") for row in rows} - OWN_DAY
+
+
+def printed(record):
+    return words_of(html.fromstring(sheet_fragment(record)))
+
+
+def marked_for_the_council(record):
+    sheet = html.fromstring(packet._record(record, timezone.localdate(), "", marks_changes=True).fragment)
+    return set(sheet.xpath("//td[@data-field][.//*[contains(@class, 'chg')]]/@data-field")) - OWN_DAY
+
+
+def margin_credits(record, user):
+    url = reverse("record_history", args=[kind_of(record), record.pk])
+    history = Visitor(user).open(url).response.context["history"]
+    return {(line.key, line.credit) for line in history.margin if line.is_changed}
+
+
+@pytest.mark.parametrize("code", KINDS)
+@pytest.mark.parametrize("is_older_layout", [False, True])
+def test_one_cell_alone_is_marked_for_everybody(code, is_older_layout):
+    kind = KINDS[code]
+    if is_older_layout:
+        period = {} if kind is LINKAGE else {"period_from": "", "period_to": "", "continues_from": "令和4年4月1日"}
+        record = made.the_record(made.proposal_in(Status.DECIDED, kind, **period))
+    else:
+        record = running(kind)
+    draft, sheet = change(record, "responsible", responsible="別の課長")
+    assert marked_cells(sheet) == marked_for_the_council(draft) == {"responsible"}
+    if is_older_layout and kind.has_grounds:
+        return  # the ordinance's grounds have to be replaced before it is handed on
+    office = person(Role.OFFICE)
+    steps.approve_proposal(steps.request_approval(draft.proposal, actor=SYSTEM), actor=SYSTEM)
+    assert marked_cells(Visitor(office).open(reverse("accept_proposal", args=[draft.proposal_id]))) == {"responsible"}
+    assert {key for key, _ in margin_credits(draft, office) - margin_credits(record, office)} - OWN_DAY == {
+        "responsible"
+    }
+
+
+@pytest.mark.parametrize("register", [Activity, File])
+def test_so_is_one_cell_of_an_activity_or_a_file(register):
+    entry = register()
+    entry.draft = entry.change_of(entry.version, purpose="別の目的")
+    assert marked_cells(entry.clerk.open(entry.url("check"))) == {"purpose"}
+    entry.hand_in()
+    assert marked_cells(Visitor(person(Role.OFFICE)).open(entry.url("accept"))) == {"purpose"}
+
+
+def test_c6_one_more_item_leaves_the_period_and_folds_the_earlier_findings():
+    record = running(items="氏名、年齢")
+    draft, sheet = change(record, "items", items="氏名、電話番号", **CATEGORIES)
+    assert "令和5年6月1日以降継続" in cell(sheet, "period_from")
+    assert [finding.name for finding in sheet.response.context["filing"].findings] == []
+    assert sheet.root.xpath("//details[@id='earlier-findings'][not(@open)]//li")
+    assert "・「取り扱う個人情報」から削除：年齢" in filing_summary._facts(draft)
+    (accepted,) = accept(draft.proposal)
+    assert (accepted.valid_from, "当初" in printed(accepted)) == (SOON, False)
+    assert f"（変更 {format_date(SOON)}）" in printed(accepted)
+    listed = clerk_of(record.proposal).open(reverse("outsourcing_list", query={"as_of": SOON})).root
+    assert "R5.6.1から" in words_of(listed.xpath("//tbody/tr")[0])
+
+    second, _ = change(accepted, "work", SOON + timedelta(days=30), work="別の作業")
+    assert "令和5年6月1日以降継続" in printed(second)
+    record.refresh_from_db()
+    why = {"reason": "誤記", "evidence": "契約書", "actor": person(Role.OFFICE)}
+    correct_record(record, values={"continues_from": "令和5年5月1日"}, lock=record.lock, **why)
+    assert "令和5年5月1日以降継続" in printed(made.the_record(second.proposal))
+
+
+def test_a_finding_that_the_change_causes_is_shown():
+    _, sheet = change(running(items="氏名"), "items", items="氏名、病歴", sensitive_data="no", number_data="none")
+    assert "項目に「病歴」" in sheet.root.get_element_by_id("checks").text_content()
+
+
+@pytest.mark.parametrize(("answer", "first_day"), [("same", date(2023, 6, 1)), ("another", SOON)])
+def test_another_company_begins_its_own_period(answer, first_day):
+    record = running()
+    clerk = clerk_of(record.proposal)
+    typed = {"partner_name": "見本商事", "starts_on": str(SOON), "reason": "変更のため"}
+    asked = press(clerk, clerk.open(question_url(record, cell="partner")), "変更の案件を作成", **typed)
+    press(clerk, asked, "変更の案件を作成", same_company=answer)
+    assert f"{format_date(first_day)}以降継続" in printed(record.replaced_by.get())
+
+
+def test_an_unchanged_renewal_of_a_migrated_contract_is_no_change_and_asks_for_its_signature(monkeypatch):
+    department = made.section("収納課")
+    contracts.contract(department, "見本の委託")
+    batch = contracts.requested(department, person(Role.CLERK, department))
+    renewals.approve_renewal(batch, actor=person(Role.HEAD, department))
+    renewal = OutsourcingVersion.objects.get(valid_from=contracts.NEXT)
+    assert ("（変更" in printed(renewal), f"{format_date(contracts.NEXT)}以降継続" in printed(renewal)) == (False, True)
+    monkeypatch.setattr(timezone, "now", clock(contracts.NEXT))
+    found = queries.of_departments(None, contracts.NEXT, SYSTEM)
+    assert [misfit.row for misfit in found if misfit.rule.code == "unsigned"] == [renewal]
+
+
+@pytest.mark.parametrize(("kind", "field"), [(LINKAGE, "linked_on"), (OUTSOURCING, "continues_from")], ids=["l", "o"])
+def test_c12_a_coming_start_is_put_off_to_a_month_in_one_way(kind, field):
+    record = running(kind, **{field: PartialDate.of(SOON)})
+    clerk = clerk_of(record.proposal)
+    month = (SOON + timedelta(days=100)).replace(day=1)
+    words = format_date(month).removesuffix("1日")
+    question = clerk.open(question_url(record, field=field))
+    refused = press(clerk, question, "変更の案件を作成", reason="延期", **{field: words})
+    assert (refused.status, record.replaced_by.exists()) == (422, False)
+
+    form = press(clerk, question, "日付の変更")
+    assert form.url == plan_url(Plan(record, SOON))
+    press(clerk, form, "申請", on=words, reason="延期")
+    request = plans.approve_plan_change(PlanChange.objects.get(), actor=person(Role.HEAD, record.owner))
+    plans.accept_plan_change(request, actor=SYSTEM)
+    record.refresh_from_db()
+    assert (record.valid_from, getattr(record, field).text, f"{words}へ" in request.title) == (month, words, True)
+    plans.undo_plan_change(request, reason="誤り", actor=SYSTEM)
+    record.refresh_from_db()
+    assert getattr(record, field) == PartialDate.of(SOON)
+
+
+def test_a_change_cannot_put_a_linkage_s_start_off():
+    record = running(LINKAGE, linked_on=PartialDate.of(SOON))
+    proposal = made.change_of(record, changed_on=PartialDate.of(SOON), linked_on=PartialDate.of(SOON + timedelta(90)))
+    with pytest.raises(RecordContradictory, match="日付の変更"):
+        steps.request_approval(proposal, actor=SYSTEM)
+
+
+def test_c17_a_move_names_the_other_sheets_each_with_its_change_filled_in():
+    proposal = made.draft(LINKAGE)
+    for name in ("軽自動車税に関する業務", "国民健康保険に関する業務"):
+        made.add_sheet(proposal, LINKAGE, activity_name=name)
+    first, second, third = accept(proposal)
+    draft, sheet = change(first, "partner", partner_address="見本市新町1")
+    assert draft.proposal.title == f"{first.activity_name}に係る{kind_of(first).short}（変更）"
+
+    def left(page):
+        return page.root.xpath("//*[@id='same-partner']//a")
+
+    clerk = clerk_of(proposal)
+    assert len(left(sheet)) == len(left(clerk.open(draft.proposal.get_absolute_url()))) == 2
+    following = press(clerk, clerk.press(sheet, left(sheet)[0]), "変更の案件を作成")
+    moved = second.replaced_by.get()
+    assert (moved.partner_address, moved.changed_on.start) == ("見本市新町1", SOON)
+    assert [third.activity_name in words_of(link) for link in left(following)] == [True]

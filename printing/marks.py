@@ -89,6 +89,11 @@ def removed_items(text: str, baseline: str) -> list[str]:
     return found
 
 
+def added_items(text: str, baseline: str) -> list[str]:
+    """Return the items that a list has gained; of prose, nothing."""
+    return removed_items(baseline, text) if _is_list(text, baseline) else []
+
+
 def _is_list(text: str, baseline: str) -> bool:
     both = text + baseline
     return "。" not in both and ("、" in both or len(item_numbers(text) + item_numbers(baseline)) > 2)
@@ -129,7 +134,7 @@ def _cut_both(text: str, baseline: str) -> tuple[list[_Pair], list[_Pair]]:
     return min(product(new_cuts, old_cuts), key=distance)
 
 
-def _compare_phrases(new: list[_Pair], old: list[_Pair], is_list: bool) -> Iterator[Run]:
+def _compare_phrases(new: list[_Pair], old: list[_Pair], by_item: bool) -> Iterator[Run]:
     """Phrase by phrase; the separators between them never count, so that an item moves through a list as one.
 
     It does not move out of its group: what the ward used to receive and now sends has changed.
@@ -143,7 +148,7 @@ def _compare_phrases(new: list[_Pair], old: list[_Pair], is_list: bool) -> Itera
     )
     opcodes = SequenceMatcher(None, old_keys, new_keys, autojunk=False).get_opcodes()
     places = [opcode for opcode in opcodes if opcode[0] != "equal"]
-    shortest = 1 if is_list else _ITEM
+    shortest = 1 if by_item else _ITEM
     gone = Counter(key for _, start, end, _, _ in places for key in old_keys[start:end] if len(key[1]) >= shortest)
     come = Counter(key for _, _, _, start, end in places for key in new_keys[start:end] if len(key[1]) >= shortest)
     for tag, old_from, old_to, new_from, new_to in opcodes:
@@ -154,7 +159,7 @@ def _compare_phrases(new: list[_Pair], old: list[_Pair], is_list: bool) -> Itera
         here = [(_has_moved(new_keys[at], gone), new[at]) for at in range(new_from, new_to)]
         if left and old_from and 0 < new_from == len(new):  # the comma before it went with it
             yield Run(_NUMBER.sub("", old[old_from - 1][1]).removeprefix(new[-1][1]), False, is_gone=True)
-        yield from _replaced(here, left, "" if is_list else _block(old[old_from:old_to])[0])
+        yield from _replaced(here, left, "" if by_item else _block(old[old_from:old_to])[0])
 
 
 def _has_moved(key: _Key, elsewhere: Counter[_Key]) -> bool:

@@ -3,6 +3,7 @@
 import re
 from collections.abc import Iterator
 from dataclasses import dataclass
+from itertools import pairwise
 from os.path import commonprefix
 from typing import Literal
 
@@ -12,6 +13,7 @@ _CONTEXT = 12  # characters
 _KANJI = re.compile("[一-鿿]+")
 _SHORTEST_WORD = 2
 _PARTICLE = re.compile("[ぁ-ゖ]{1,3}")
+_ITEM_NUMBER = re.compile(r"(?:^|(?<=、))\d{1,3}$")
 _ONLY_ORDER = "（順序、番号または区切りのみの変更）"
 
 
@@ -57,6 +59,11 @@ def _edits(before: str, after: str) -> list[_Edit]:
             last.removed += run.text
         else:
             last.added += run.text
+    for earlier, edit in pairwise(edits):
+        number = _ITEM_NUMBER.search(earlier.kept)
+        if number and not edit.added and edit.kept.startswith("、"):  # it is now the number of the next item
+            earlier.kept = earlier.kept.removesuffix(number[0])
+            edit.kept = f"、{number[0]}{edit.kept[1:]}"
     return edits
 
 

@@ -7,7 +7,7 @@ from django.db.models import TextField
 from common.wareki import format_date
 from councils.agenda.agenda import fullwidth
 from councils.models import MeetingPaper
-from printing.marks import removed_items
+from printing.marks import added_items, removed_items
 from records.models import RecordVersion
 from records.papers.changed_sheets import reason_of
 from records.register.superseded import filed_against
@@ -51,7 +51,7 @@ def _facts(record: RecordVersion) -> str:
         "目的": record.purpose,
         f"{record.event}の時期": _time(record),
         f"{record.event}の理由": reason_of(record),
-        **_removals(record),
+        **_changed_items(record),
     }
     lines = [f"・{label}：{text.strip()}" for label, text in facts.items() if text.strip()]
     if record.is_change and not record.is_end:
@@ -59,17 +59,19 @@ def _facts(record: RecordVersion) -> str:
     return "\n".join(lines)
 
 
-def _removals(record: RecordVersion) -> dict[str, str]:
-    """What a change takes out leaves no mark on its sheet."""
+def _changed_items(record: RecordVersion) -> dict[str, str]:
+    """What a change takes out leaves no mark on its sheet. Named alone, it would read as the whole change."""
     before = filed_against(record) if record.is_change and not record.is_end else None
     if before is None:
         return {}
     kind = kind_of(record)
-    names = [name for name in kind.editable if type(record._meta.get_field(name)) is TextField]
-    return {
-        f"「{kind.label_of(name)}」から削除": "、".join(removed_items(text_of(record, name), text_of(before, name)))
-        for name in names
-    }
+    lines = {}
+    for name in kind.editable:
+        if type(record._meta.get_field(name)) is TextField:
+            text, former = text_of(record, name), text_of(before, name)
+            lines[f"「{kind.label_of(name)}」に追加"] = "、".join(added_items(text, former))
+            lines[f"「{kind.label_of(name)}」から削除"] = "、".join(removed_items(text, former))
+    return lines
 
 
 def _time(record: RecordVersion) -> str:

@@ -16,6 +16,7 @@ from records.contracts.follow_ups import (
     LaterContracts,
     LeftSubcontractors,
     MissingConsents,
+    MovedPartners,
     UnsignedContracts,
 )
 from records.misfits import MissingCertificates, RecordRule
@@ -23,7 +24,7 @@ from records.models import OutsourcingVersion
 from records.models.record_versions import under_way
 from records.models.renewals import table_url
 from records.models.supervision import REPORT, UNMET, SupervisionEntry
-from records.sheets.kinds import OUTSOURCING, PROVISION
+from records.sheets.kinds import LINKAGE, OUTSOURCING, PROVISION
 from registry.misfits.rules import Misfit, Remedy, lasts, register, remedy
 from registry.misfits.shapes import quoted
 from registry.models import Dismissal
@@ -178,3 +179,5 @@ register(MissingConsents, OUTSOURCING)
 register(LaterContracts, OUTSOURCING)
 register(LeftSubcontractors, OUTSOURCING)
 register(DemandedReturns, PROVISION)
+for _kind in (OUTSOURCING, LINKAGE, PROVISION):
+    register(MovedPartners, _kind)

@@ -229,7 +229,7 @@ def trail_subjects(proposal: Proposal) -> dict[Model, str]:
     for record in records:
         number = number_of(record, records)
         place = f"{number}枚目の" if number else ""
-        kept[record] = f"{place}{kind_of(record).short}「{record}」"
+        kept[record] = f"{place}{kind_of(record).short}「{record.shown_title}」"
     removed = {one: f"削除した記録票「{one}」" for one in proposal.removed_records()}
     answers = {one: f"点検「{RULES[one.rule].name}」への回答" for one in proposal.check_answers.all()}
     comments = {one: f"「{one.place}」へのコメント（{one.text}）" for one in proposal.comments.told()}

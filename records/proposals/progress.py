@@ -353,7 +353,9 @@ class Progress:
             may = "record_contract" in self.actions
             is_signed = bool(record.clauses_signed_on)
             note = "契約の締結後に、契約番号や特記事項の締結日を登録します。"
-            if record.contract_number and not is_signed:
+            if record.period_began:
+                note = "契約の途中の変更です。未登録の契約番号や特記事項の締結日があれば、登録できます。"
+            elif record.contract_number and not is_signed:
                 note = "特記事項の締結日が未登録です。"
             may_add = may and contracts.open_at_signing(record)
             yield Step(

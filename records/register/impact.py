@@ -1,28 +1,28 @@
 """関連記録一覧のうち、四つの記録票; and the partner of a record as a subject."""
 
 from collections.abc import Iterable, Sequence
-from datetime import date
+from datetime import date, timedelta
 from functools import partial
 from typing import Any
 
-from django.db.models import Q, QuerySet
+from django.db.models import Exists, OuterRef, Q, QuerySet
 from django.urls import reverse
 
 from common.municipality import localize_lazy
 from common.text import search_key
+from common.wareki import format_date
 from organization import rules
 from organization.models import User
 from records.contracts.partner_names import partner_key
-from records.models import LinkageVersion, OutOfPurposeUseVersion
+from records.models import LinkageVersion, OutOfPurposeUseVersion, RecordVersion
 from records.register.present_names import related_name_keys
-from records.sheets.kinds import LINKAGE, OUTSOURCING, PROVISION, RecordKind
+from records.sheets.kinds import LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, PROVISION, RecordKind, kind_of
 from registry.impact import (
     Entry,
     Group,
     Source,
     Subject,
     named,
-    period,
     place,
     register_source,
     register_subject,
@@ -114,12 +114,28 @@ def _partner(kind: RecordKind, user: User, pk: int, day: date) -> Subject:
     )
 
 
+def _in_force(kind: RecordKind, day: date) -> QuerySet:
+    """Each with `goes_on`: whether a change within its period follows it."""
+    is_within = Q(linked_on=OuterRef("linked_on")) if kind is LINKAGE else ~Q(period_began__start="")
+    following = Q(replaces=OuterRef("pk"), valid_from=OuterRef("valid_to"))
+    rows: QuerySet = kind.model.objects.as_of(day)
+    return rows.annotate(goes_on=Exists(kind.model.objects.filter(following, is_within)))
+
+
+def _period(record: RecordVersion) -> str:
+    """A change neither ends the period nor begins another."""
+    began = record.linked_on if isinstance(record, LinkageVersion) else record.serializable_value("period_began")
+    first = (record.is_change and began.start) or record.valid_from
+    end = kind_of(record).period(record)[1] if vars(record)["goes_on"] else record.valid_to
+    return f"{format_date(first)}から" + (f"{format_date(end - timedelta(days=1))}まで" if end else "")
+
+
 def _uses(subject: Subject, day: date) -> QuerySet:
     """In force, with one of the businesses or departments meant on either side; of a file's businesses as provider."""
     providing = Q(providing_activity__in=subject.activities) | Q(providing_department__in=subject.departments)
     using = Q(activity__in=subject.activities) | OutOfPurposeUseVersion.owned_by(subject.departments)
     wanted = providing if subject.kind == "file" else providing | using
-    rows = OutOfPurposeUseVersion.objects.as_of(day).annotate(is_providing=providing, is_using=using)
+    rows = _in_force(OUT_OF_PURPOSE, day).annotate(is_providing=providing, is_using=using)
     return rows.filter(wanted).select_related("activity", "providing_activity").order_by("activity__number", "pk")
 
 
@@ -141,7 +157,7 @@ def _use_entry(use: OutOfPurposeUseVersion, group: Group) -> Entry:
         source=named(use.providing_number, use.providing_activity_name),
         source_place=place(use.providing_department_name),
         data=shortened("、".join([*kinds, use.kinds_other] if use.kinds_other else kinds)),
-        period=period(use),
+        period=_period(use),
         url=use.get_absolute_url(),
     )
 
@@ -149,7 +165,7 @@ def _use_entry(use: OutOfPurposeUseVersion, group: Group) -> Entry:
 def _with_partner(kind: RecordKind, subject: Subject, day: date) -> QuerySet:
     wanted = Q(activity__in=subject.activities) | kind.model.owned_by(subject.departments)
     wanted |= Q(partner_name__in=subject.partners)
-    rows = kind.model.objects.as_of(day).filter(wanted)
+    rows = _in_force(kind, day).filter(wanted)
     return rows.select_related("activity").order_by("activity__number", "pk")
 
 
@@ -163,7 +179,7 @@ def _partner_entries(group: Group, rows: Sequence[Any], subject: Subject, day: d
                 business=getattr(record, "subject", ""),
                 source="　".join(part for part in (record.department_name, business) if part),
                 data=shortened(record.items),
-                period=period(record),
+                period=_period(record),
                 url=record.get_absolute_url(),
             )
         ]
@@ -185,6 +201,6 @@ def _linkage_entry(linkage: LinkageVersion) -> Entry:
         source_place=place(linkage.department_name),
         leads_to_source=True,
         data="／".join(f"{side}：{shortened(items)}" for side, items in given if items.strip()),
-        period=period(linkage),
+        period=_period(linkage),
         url=linkage.get_absolute_url(),
     )

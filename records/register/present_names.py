@@ -64,13 +64,19 @@ def name_changes(record: Any) -> list[str]:
         return found
     if partner_key(partner.name) != partner_key(record.partner_name):
         found.append(f"相手方「{record.partner_name}」の現在の名称は、「{partner}」です。")
-    if has_other_address(record.partner_address, partner):
-        found.append(f"相手方「{partner}」の現在の住所は、「{partner.address}」です。")
+    if has_other_address(record.partner_address, partner) and not is_former_address(record, partner):
+        found.append(f"相手方の台帳では、「{partner}」の住所は「{partner.address}」です。")
     return found + [succession_words(one) for one in with_successors(partner) if one.successor_id]
 
 
 def has_other_address(printed: str, partner: Partner) -> bool:
     return bool(printed and partner.address) and name_key(printed) != name_key(partner.address)
+
+
+def is_former_address(change: RecordVersion, partner: Partner) -> bool:
+    """Return whether the register of partners still has the address that `change` replaced."""
+    before = change.replaces and change.replaces.serializable_value("partner_address")
+    return bool(before) and name_key(before) == name_key(partner.address)
 
 
 def succession_words(partner: Any) -> str:

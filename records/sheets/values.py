@@ -187,8 +187,6 @@ def _first_start(record: RecordVersion) -> dict[str, str]:
     """Return what the line above a change says. One that begins its own period costs a query from the second on."""
     if not record.is_change or record.is_end or not isinstance(record, WithPeriod):
         return {}
-    if record.change_kind == ChangeKind.RENEWAL:
-        return {}
     if record.period_began:
         day_field = "continues_from" if record.continues_from else "period_from"
         return {"period_began": on_paper(record.period_began).removesuffix(OPEN_END), "day_field": day_field}
@@ -197,7 +195,8 @@ def _first_start(record: RecordVersion) -> dict[str, str]:
     if first.is_change or first.is_superseded:
         versions = kind.model.objects.filter(**{kind.identity: getattr(record, f"{kind.identity}_id")})
         first = versions.filter(valid_from__isnull=False, is_superseded=False).order_by("valid_from").first() or first
-    return {"first_start": (written(first.period_from) or written(first.continues_from)).removesuffix(OPEN_END)}
+    name = "renewed_start" if record.change_kind == ChangeKind.RENEWAL else "first_start"
+    return {name: (written(first.period_from) or written(first.continues_from)).removesuffix(OPEN_END)}
 
 
 def has_change_line(wording: Mapping[str, Any]) -> bool:
@@ -223,6 +222,8 @@ def line_above(form: Filler) -> str:
     """Return what marks an end or a change."""
     if form.values.get("change_day"):
         return f"（変更　{form.values['change_day']}）"
+    if form.values.get("renewed_start") and has_change_line(form.wording):
+        return f"（更新　当初の開始　{form.values['renewed_start']}）"
     if form.values.get("first_start"):
         return Filler(form.values, form.layout).fill(form.wording["phrases"].get("first_start", ""), box="first_start")
     return str(form.values.get("end", ""))

@@ -1,6 +1,7 @@
 """A change says what changed, and from when, and nothing else."""
 
 from datetime import date, timedelta
+from uuid import uuid4
 
 import pytest
 from django.urls import reverse
@@ -12,6 +13,7 @@ from councils.papers import filing_summary
 from history.writing import SYSTEM
 from organization.models import Role
 from records.contracts.services import renewals
+from records.contracts.services.partners import create_partner, edit_partner
 from records.filings.links import question_url
 from records.models import OutsourcingVersion
 from records.papers import packet
@@ -31,6 +33,7 @@ from tests.records import contracts
 from tests.records import factories as made
 from tests.records.registers import SOON, Activity, File
 from tests.records.test_filings import CATEGORIES, cell, clerk_of, press
+from tests.registry.factories import registered_activity
 from tests.reverses.running import clock
 from tests.visiting import Visitor, words_of
 
@@ -110,18 +113,26 @@ def test_so_is_one_cell_of_an_activity_or_a_file(register):
     assert marked_cells(Visitor(person(Role.OFFICE)).open(entry.url("accept"))) == {"purpose"}
 
 
-def test_c6_one_more_item_leaves_the_period_and_folds_the_earlier_findings():
+def test_one_more_item_leaves_the_period_and_folds_the_earlier_findings():
     record = running(items="氏名、年齢")
     draft, sheet = change(record, "items", items="氏名、電話番号", **CATEGORIES)
     assert "令和5年6月1日以降継続" in cell(sheet, "period_from")
     assert [finding.name for finding in sheet.response.context["filing"].findings] == []
     assert sheet.root.xpath("//details[@id='earlier-findings'][not(@open)]//li")
-    assert "・「取り扱う個人情報」から削除：年齢" in filing_summary._facts(draft)
+    assert "・「取り扱う個人情報」に追加：電話番号\n・「取り扱う個人情報」から削除：年齢" in filing_summary._facts(
+        draft
+    )
     (accepted,) = accept(draft.proposal)
     assert (accepted.valid_from, "当初" in printed(accepted)) == (SOON, False)
     assert f"（変更 {format_date(SOON)}）" in printed(accepted)
-    listed = clerk_of(record.proposal).open(reverse("outsourcing_list", query={"as_of": SOON})).root
-    assert "R5.6.1から" in words_of(listed.xpath("//tbody/tr")[0])
+    clerk = clerk_of(record.proposal)
+    listed = reverse("outsourcing_list", query={"as_of": SOON, "columns": ["期間", "開始年度"]})
+    (row,) = clerk.client.get(f"{listed}&format=json").json()["rows"]
+    assert (row["期間"], row["開始年度"]) == ("R5.6.1から", "令和5年度")
+    assert "R5.6.1から" in words_of(clerk.open(listed).root.xpath("//tbody/tr")[0])
+    for day in (SOON - timedelta(days=1), SOON):
+        related = clerk.open(reverse("view_impact", args=["outsourcing-partner", record.pk], query={"as_of": day}))
+        assert related.root.xpath("//td[normalize-space() = '令和5年6月1日から']")
 
     second, _ = change(accepted, "work", SOON + timedelta(days=30), work="別の作業")
     assert "令和5年6月1日以降継続" in printed(second)
@@ -134,6 +145,29 @@ def test_c6_one_more_item_leaves_the_period_and_folds_the_earlier_findings():
 def test_a_finding_that_the_change_causes_is_shown():
     _, sheet = change(running(items="氏名"), "items", items="氏名、病歴", sensitive_data="no", number_data="none")
     assert "項目に「病歴」" in sheet.root.get_element_by_id("checks").text_content()
+
+
+def test_an_added_item_that_the_activity_lacks_is_a_finding():
+    activity = registered_activity(made.section("収納課"), items="1氏名、2電話番号", number_as_printed="9004-07")
+    record = running(items="氏名、年齢", activity_number="9004-07", activity_name=activity.name)
+    _, sheet = change(record, "items", items="1氏名、2年齢、3電話番号、4口座番号", **CATEGORIES)
+    assert "追加した「口座番号」が、業務登録の記録項目にありません" in cell(sheet, "items")
+
+
+def test_a_move_asks_for_the_register_of_partners_from_its_day(monkeypatch):
+    values = {"name": "見本商事", "address": "見本市旧町1"}
+    partner = create_partner(values=values, token=uuid4(), actor=SYSTEM)
+    record = running(LINKAGE, partner_name=partner.name, partner_address=partner.address)
+    (moved,) = accept(change(record, "partner", partner_address="見本市新町1")[0].proposal)
+
+    def asked(day):
+        monkeypatch.setattr(timezone, "now", clock(day))
+        return [found.row for found in queries.of_departments(None, day, SYSTEM) if "moved" in found.rule.code]
+
+    assert (asked(SOON - timedelta(days=1)), asked(SOON)) == ([], [moved])
+    assert "旧町1」です" not in clerk_of(record.proposal).open(moved.get_absolute_url()).response.text
+    edit_partner(partner, values={"address": "見本市新町1"}, lock=partner.lock, on=SOON, actor=person(Role.OFFICE))
+    assert asked(SOON) == []
 
 
 @pytest.mark.parametrize(("answer", "first_day"), [("same", date(2023, 6, 1)), ("another", SOON)])
@@ -153,13 +187,14 @@ def test_an_unchanged_renewal_of_a_migrated_contract_is_no_change_and_asks_for_i
     renewals.approve_renewal(batch, actor=person(Role.HEAD, department))
     renewal = OutsourcingVersion.objects.get(valid_from=contracts.NEXT)
     assert ("（変更" in printed(renewal), f"{format_date(contracts.NEXT)}以降継続" in printed(renewal)) == (False, True)
+    assert "（更新 当初の開始 令和" in printed(renewal)
     monkeypatch.setattr(timezone, "now", clock(contracts.NEXT))
     found = queries.of_departments(None, contracts.NEXT, SYSTEM)
     assert [misfit.row for misfit in found if misfit.rule.code == "unsigned"] == [renewal]
 
 
 @pytest.mark.parametrize(("kind", "field"), [(LINKAGE, "linked_on"), (OUTSOURCING, "continues_from")], ids=["l", "o"])
-def test_c12_a_coming_start_is_put_off_to_a_month_in_one_way(kind, field):
+def test_a_coming_start_is_put_off_to_a_month_in_one_way(kind, field):
     record = running(kind, **{field: PartialDate.of(SOON)})
     clerk = clerk_of(record.proposal)
     month = (SOON + timedelta(days=100)).replace(day=1)
@@ -187,7 +222,7 @@ def test_a_change_cannot_put_a_linkage_s_start_off():
         steps.request_approval(proposal, actor=SYSTEM)
 
 
-def test_c17_a_move_names_the_other_sheets_each_with_its_change_filled_in():
+def test_a_move_names_the_other_sheets_each_with_its_change_filled_in():
     proposal = made.draft(LINKAGE)
     for name in ("軽自動車税に関する業務", "国民健康保険に関する業務"):
         made.add_sheet(proposal, LINKAGE, activity_name=name)

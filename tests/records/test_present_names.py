@@ -158,4 +158,4 @@ def test_a_records_page_gives_the_partners_new_address(ward, client):
     record.store_as(SYSTEM, action="edit_record", partner_address="練馬区豊玉北1-1")
     partners.edit_partner(contractor, values={"address": "練馬区光が丘2-2"}, lock=contractor.lock, on=DAY, actor=office)
     client.force_login(clerk)
-    assert f"相手方「{OLD}」の現在の住所は、「練馬区光が丘2-2」です。" in client.get(record.get_absolute_url()).text
+    assert f"「{OLD}」の住所は「練馬区光が丘2-2」です。" in client.get(record.get_absolute_url()).text

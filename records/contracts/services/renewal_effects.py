@@ -82,7 +82,8 @@ class Effects:
 
     def _renew(self, lines: Sequence[RenewalLine]) -> None:
         note = "年度更新のため、課長の承認により届出済となりました。"
-        proposal = self._proposal(f"外部委託の{self.batch}（{self.department.name}）", Status.NOTIFIED, note)
+        title = f"外部委託の{self.batch}（{self.department.name}）"
+        proposal = self._proposal(title, Status.NOTIFIED, note, reason="内容を変更せずに契約を更新するため")
         for line, record in zip(lines, next_versions(lines, proposal), strict=True):
             line.proposal = proposal
             record.status, record.route = Status.NOTIFIED, Route.NOTIFICATION

@@ -9,6 +9,7 @@ from history.errors import StaleEdit
 from records.contracts.forms.contracts import ContractForm
 from records.contracts.services import contracts
 from records.proposals.views.base import RecordFormView
+from records.sheets.values import OPEN_END, written
 
 
 class RecordContractView(RecordFormView):
@@ -42,9 +43,9 @@ class RecordContractView(RecordFormView):
 
     def get_explanation(self) -> str:
         state = "未入力の項目を登録します。" if self.names else "すべて登録済みです。"
-        return (
-            f"委託先は、「{self.object.partner_name}」です。{state}登録済みの内容は、変更の案件または正誤で修正します。"
-        )
+        start = written(self.object.contract_from or self.object.first_day).removesuffix(OPEN_END)
+        contract = f"「{self.object.partner_name}」との、{start}からの契約です。"
+        return f"{contract}{state}登録済みの内容は、変更の案件または正誤で修正します。"
 
     def get_back_url(self) -> str:
         return str(self.object.proposal.get_absolute_url())

@@ -5,7 +5,7 @@ from datetime import date
 from typing import Any
 
 from django.db.models import Case, CharField, Q, Value, When
-from django.db.models.functions import Coalesce, Concat, Left, NullIf
+from django.db.models.functions import Cast, Coalesce, Concat, Left, NullIf
 from django.utils.html import format_html, format_html_join
 from django.utils.safestring import SafeString
 
@@ -17,7 +17,7 @@ from organization.department_names import full_name_of
 from records.importing.identifying import subject_of
 from records.models import RecordVersion
 from records.models.grounds import NumberData, SensitiveData
-from records.models.parts import GROUND_CODES
+from records.models.parts import GROUND_CODES, ChangeKind, WithPeriod
 from records.models.record_versions import OWNER
 from records.proposals import late_filings
 from records.register.hits import state_of
@@ -47,8 +47,22 @@ def _shown_period(record: RecordVersion) -> str:
     """「R9.2.15から」 alone would read as the day on which the contract began."""
     if began := getattr(record, "period_began", None):
         return _period(record, began)
+    if record.serializable_value("change_kind") == ChangeKind.RENEWAL:
+        return _period(record) + "（更新）"
     is_later_part = record.is_change and getattr(record, "continues_from", None)
     return _period(record) + ("（変更後）" if is_later_part else "")
+
+
+def _exported_period(record: WithPeriod) -> str:
+    return _period(record, record.period_began)
+
+
+def _first_day(kind: RecordKind) -> Coalesce:
+    """Return the day on which the period began, which for a change may be before its own."""
+    began = NullIf("linked_on__start" if kind is LINKAGE else "period_began__start", Value(""))
+    day = StartTransform.output_field
+    of_change = Case(When(replaces__isnull=False, valid_from__isnull=False, then=began), output_field=day)
+    return Coalesce(of_change, Cast("valid_from", CharField()), output_field=day)
 
 
 def _route(record: Any) -> str:
@@ -72,8 +86,11 @@ _NUMBER = Column(
 )
 # By its first day; both fields of the sheet are blank but one.
 _PERIOD = Column(
-    "期間", _shown_period, "num", export_value=_period,
-    expression=Concat("period_from__start", "continues_from__start", output_field=StartTransform.output_field),
+    "期間", _shown_period, "num", export_value=_exported_period,
+    expression=Coalesce(
+        NullIf("period_began__start", Value("")), Concat("period_from__start", "continues_from__start"),
+        output_field=StartTransform.output_field,
+    ),
 )  # fmt: skip
 _ROUTE = Column("手続区分", _route, expression="route", export_label="経路")
 COLUMNS = {
@@ -136,7 +153,7 @@ def _answer(field: str, no: str) -> Case:
 def _extra(kind: RecordKind) -> list[Column]:
     columns = [
         extra_column("現在の所管課", full_name_of(OWNER), Kind.CHOICE),
-        extra_column("開始年度", "valid_from", Kind.YEAR),
+        extra_column("開始年度", _first_day(kind), Kind.YEAR),
         extra_column("期間の末日", "linked_until" if kind is LINKAGE else "period_to", Kind.DATE),
         extra_column("要配慮個人情報", _answer("sensitive_data", SensitiveData.NO), choices=_ANSWERS, group="個人情報"),
         extra_column("特定個人情報", _answer("number_data", NumberData.NONE), choices=_ANSWERS, group="個人情報"),

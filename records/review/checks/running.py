@@ -12,8 +12,9 @@ from records.review.checks.reading import Reading
 from records.sheets.kinds import RecordKind
 
 _UNDECIDED = "K12"  # whatever is 未確認 is not settled either
+_QUESTION = "K"
 _LATE = "F12"  # 事後届出 is about each filing
-_GROUNDS = "K11"  # of every change it asks one thing more
+_GROUNDS = "K11"  # of a change to what the council approved, it asks how that went
 
 
 @dataclass(frozen=True)
@@ -161,9 +162,13 @@ def _was_found_before(rule: Rule, finding: Finding, reading: Reading) -> bool:
     before = reading.before_change
     if before is None or rule.level is Level.STOP or rule.code == _LATE or not rule.asks(before):
         return False
+    if reading.papers and rule.code.startswith(_QUESTION):  # the council will ask it of the new paper
+        return False
     former = finding_of(rule, before)
-    if former is None or rule.code == _GROUNDS:
-        return former is not None
+    if former is None:
+        return False
+    if rule.code == _GROUNDS:
+        return not any(record.consultation_number for record in before.records)
     has_no_more = set(finding.parts) <= set(former.parts) and set(finding.lines) <= set(former.lines)
     return has_no_more and former.fill == finding.fill
 

@@ -118,7 +118,8 @@ def test_each_cell_is_credited_to_the_change_and_then_to_each_other_way(ward, tr
     second = accept(ward, change(ward, first, **NAMES, **EVERY_CELL[code]))
     page = history_of(second, ward.auditor)
     assert len(page.printed) >= 9
-    assert {key: page.credit(key) for key in page.printed} == dict.fromkeys(page.printed, CHANGED)
+    credited = {key: CREATED if key == "period_from" else CHANGED for key in page.printed}
+    assert {key: page.credit(key) for key in page.printed} == credited
     assert page.credit("sensitive_data") == CREATED
     assert "理由 法改正のため 承認 収納課 承認者 R5.9.1" in page.cell("purpose").panel[0]
     earlier = page.on("R5.9.30")
@@ -203,8 +204,8 @@ def test_the_day_of_a_change_is_not_a_rewritten_start(ward, travel, code):
     assert "別の" in page.panel[0]
     assert "案件 変更の案件 版全体の理由 法改正のため" in page.panel[0]
     assert page.root.xpath("//ol[@class='edits']//a/@href") == [reverse("view_proposal", args=[second.proposal_id])]
-    day = page.cell(cell_of(second, name) or name)
-    assert "変更する日（第2版の初日）" in day.panel[0]
+    day = page.cell(cell_of(second, name) if code == LINKAGE.code else "starts_on")
+    assert "第2版の編集" in day.panel[0]
     assert (day.removed, day.added) == ([], ["令和5年10月15日"])
     assert "最後の内容だけを表示します" in page.link("印刷プレビュー").text
 
@@ -302,7 +303,7 @@ def test_h8_a_number_typed_in_may_is_not_part_of_januarys_renewal(ward, travel):
     assert january.endswith("入力 収納課 起案者 R9.1.12 承認 収納課 承認者 R9.1.13")
     assert page.on(last).credit("contract") == ("移行", "システム")
     item = history_of(changed, ward.auditor).cell("items")
-    assert item.added == ["、電話番号"]
+    assert item.added == ["電話番号"]
     assert item.panel[0].endswith("理由 項目の追加 承認 収納課 承認者 R9.1.20")
     (end,) = history_of(ended, ward.auditor).step("年度更新").panel
     assert "終了する" in end

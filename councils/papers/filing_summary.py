@@ -68,7 +68,8 @@ def _changed_items(record: RecordVersion) -> dict[str, str]:
     lines = {}
     for name in kind.editable:
         if type(record._meta.get_field(name)) is TextField:
-            text, former = text_of(record, name), text_of(before, name)
+            text = text_of(record, name)
+            former = text_of(before, name)
             lines[f"「{kind.label_of(name)}」に追加"] = "、".join(added_items(text, former))
             lines[f"「{kind.label_of(name)}」から削除"] = "、".join(removed_items(text, former))
     return lines

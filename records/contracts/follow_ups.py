@@ -14,11 +14,9 @@ from records.contracts.companies import company_periods, period_with
 from records.contracts.company_values import labels_of
 from records.contracts.partner_names import PartnerBook
 from records.contracts.services.contracts import open_fields
-from records.misfits import AUDITED_IN, RecordRule
-from records.models import OutsourcingVersion, Proposal, ProvisionVersion, RecordVersion, Renewal
+from records.misfits import RecordRule
+from records.models import OutsourcingVersion, Proposal, ProvisionVersion, Renewal
 from records.register.facts import RECENT
-from records.register.present_names import has_other_address
-from records.sheets.kinds import RecordKind
 from records.states import Status
 from registry.misfits.rules import Cause, Misfit, remedy
 from registry.misfits.shapes import quoted
@@ -214,37 +212,3 @@ class DemandedReturns(RecordRule):
                 f"提供先に求めた返還・廃棄について、{_HOW_TO_SETTLE}"
             )
             yield Misfit(self, row, words, [row.valid_to], row.valid_to, cause=cause)
-
-
-class MovedPartners(RecordRule):
-    """A change has given a partner another address, while new sheets still get the old one from its register."""
-
-    label = "相手方の台帳が未更新"
-    columns = ["valid_from", "replaces", "partner"]
-
-    def __init__(self, kind: RecordKind) -> None:
-        super().__init__(kind)
-        self.code = f"moved-partner-{kind.code}"
-        self.audited_in = AUDITED_IN[kind.code]
-
-    def may_apply(self, row: RecordVersion, day: date) -> bool:
-        return _is_recent(row.valid_from, day) and row.is_change and row.serializable_value("partner") is not None
-
-    def rows(self, day: date) -> QuerySet:
-        recent: QuerySet = self.model.objects.as_of(day).filter(valid_from__gt=day - RECENT)
-        left_behind = recent.filter(partner=F("replaces__partner"), partner__address=F("replaces__partner_address"))
-        return left_behind.exclude(partner__address="").exclude(partner_address=F("partner__address"))
-
-    def read(self, rows: QuerySet) -> QuerySet:
-        return super().read(rows).select_related("partner")
-
-    def misfits(self, rows: Sequence[OutsourcingVersion], day: date) -> Iterator[Misfit]:
-        for row in rows:
-            if row.partner and has_other_address(row.partner_address, row.partner):
-                words = (
-                    f"「{row.partner}」の住所は「{row.partner_address}」に変わりましたが、"
-                    "相手方の台帳は以前の住所のままです。新しい記録票には、台帳の住所が入ります。"
-                )
-                cause = Cause(f"moved-partner-{row.partner.pk}", f"「{row.partner}」の住所が相手方の台帳と異なる記録票")
-                edit = remedy("相手方の住所を更新", "edit_partner", row.partner)
-                yield Misfit(self, row, words, [row.partner_address], row.valid_from, [edit], cause=cause)

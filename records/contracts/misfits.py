@@ -16,9 +16,9 @@ from records.contracts.follow_ups import (
     LaterContracts,
     LeftSubcontractors,
     MissingConsents,
-    MovedPartners,
     UnsignedContracts,
 )
+from records.contracts.moved_partners import FormerAddresses, MovedPartners
 from records.misfits import MissingCertificates, RecordRule
 from records.models import OutsourcingVersion
 from records.models.record_versions import under_way
@@ -181,3 +181,4 @@ register(LeftSubcontractors, OUTSOURCING)
 register(DemandedReturns, PROVISION)
 for _kind in (OUTSOURCING, LINKAGE, PROVISION):
     register(MovedPartners, _kind)
+    register(FormerAddresses, _kind)

@@ -62,6 +62,11 @@ class WithPeriod(models.Model):
         abstract = True
 
     @property
+    def is_renewal(self) -> bool:
+        """Whether 年度更新 renewed it unchanged."""
+        return self.change_kind == ChangeKind.RENEWAL
+
+    @property
     def first_day(self) -> PartialDate:
         """Return the day from which the period runs, which may be before this version."""
         first: PartialDate = self.period_began or self.period_from or self.continues_from

@@ -7,7 +7,6 @@ from datetime import date
 from common.wareki import format_date
 from printing.prose.setting import pieces
 from records.models import Proposal, RecordVersion
-from records.models.parts import ChangeKind
 from records.papers.composing import Composed, ComposedSection
 from records.papers.word import as_docx
 from records.proposals.presenting import facts
@@ -133,7 +132,7 @@ def _routes(records: Iterable[RecordVersion], proposal: Proposal, day: date) -> 
         route = Route(record.route) if proposal.form_date else next(iter(offered))
         expected = "" if proposal.form_date else "（見込み）"
         words = f"{route.label}{expected}　{offered.get(route, '')}".rstrip()
-        if getattr(record, "change_kind", "") == ChangeKind.RENEWAL:
+        if getattr(record, "is_renewal", False):
             words = f"{route.label}　年度更新のため、課長の承認により手続が完了します。"
         numbers[words] = numbers.get(words, "") + f"({number})"
     for words, sheets in numbers.items():

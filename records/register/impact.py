@@ -127,7 +127,9 @@ def _period(record: RecordVersion) -> str:
     began = record.linked_on if isinstance(record, LinkageVersion) else record.serializable_value("period_began")
     first = (record.is_change and began.start) or record.valid_from
     end = kind_of(record).period(record)[1] if vars(record)["goes_on"] else record.valid_to
-    return f"{format_date(first)}から" + (f"{format_date(end - timedelta(days=1))}まで" if end else "")
+    last = f"{format_date(end - timedelta(days=1))}まで" if end else ""
+    changed = f"（{format_date(record.valid_from)}変更）" if first != record.valid_from else ""
+    return f"{format_date(first)}から{last}{changed}"
 
 
 def _uses(subject: Subject, day: date) -> QuerySet:

@@ -13,6 +13,7 @@ from file_register.models import PersonalFileVersion
 from records.contracts.partner_names import PartnerBook, partner_key
 from records.misfits import AUDITED_IN, RecordRule, partner_names
 from records.models.grounds import SensitiveData
+from records.models.parts import ChangeKind
 from records.models.record_versions import end_in_effect
 from records.planning.recipient_lists import is_listed, is_made_once
 from records.register.facts import RECENT
@@ -22,7 +23,18 @@ from records.sheets.kinds import KINDS, LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, PR
 from records.states import Route
 from registry.misfits.relations import FiledRelation, Relation, moving
 from registry.misfits.rules import Cause, Misfit, Remedy, register, remedy
-from registry.misfits.shapes import Among, Answer, Beginning, Breach, Implies, Open, SensitiveItems, Shape, Within
+from registry.misfits.shapes import (
+    Among,
+    AmongAlsoAdded,
+    Answer,
+    Beginning,
+    Breach,
+    Implies,
+    Open,
+    SensitiveItems,
+    Shape,
+    Within,
+)
 from registry.misfits.sources import NOTICE, Reading, Source, Version, activity_of
 from registry.models import Activity, ActivityVersion
 
@@ -49,6 +61,8 @@ class RecordRelation(Relation, RecordRule):
                 *moving(misfit.row),
                 Remedy("案件を開く", "view_proposal", proposal, proposal.get_absolute_url()),
             ]
+        elif breach.lacking:
+            misfit.remedies = [remedy("業務登録の変更を起案", "revise_activity", breach.lacking)]
         else:
             self.offer_change(misfit)
 
@@ -146,9 +160,10 @@ register(RecordRelation, OUT_OF_PURPOSE, "within-provider", Within(_PROVIDER))
 _CARRIER = replace(_records(OUTSOURCING, "over_outsourcing", "outsourcing"), noun="経由する外部委託")
 register(RecordRelation, LINKAGE, "within-outsourcing", Within(_CARRIER, to_the_end=True))
 
-register(RecordRelation, OUTSOURCING, "among-items", Among(["items"], _ACTIVITY, "items"))
-register(RecordRelation, LINKAGE, "among-items", Among(["provided_items", "received_items"], _ACTIVITY, "items"))
-register(RecordRelation, PROVISION, "among-items", Among(["items"], _ACTIVITY, "items"))
+_ITEMS = [(OUTSOURCING, ["items"]), (LINKAGE, ["provided_items", "received_items"]), (PROVISION, ["items"])]
+for _kind, _fields in _ITEMS:
+    _changes = Q() if _kind is LINKAGE else ~Q(change_kind=ChangeKind.RENEWAL)
+    register(RecordRelation, _kind, "among-items", AmongAlsoAdded(_fields, _ACTIVITY, "items", RECENT, _changes))
 register(RecordRelation, PROVISION, "among-kinds", Among(["kinds"], _ACTIVITY, "item_kinds"))
 register(RecordRelation, OUT_OF_PURPOSE, "among-kinds", Among(["kinds"], _PROVIDER, "item_kinds"))
 _PROVISIONS = replace(_records(PROVISION, "pk", ACTIVITIES_OF_FILE.there), condition=ACTIVITIES_OF_FILE.condition)

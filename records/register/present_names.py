@@ -75,7 +75,7 @@ def has_other_address(printed: str, partner: Partner) -> bool:
 
 def is_former_address(change: RecordVersion, partner: Partner) -> bool:
     """Return whether the register of partners still has the address that `change` replaced."""
-    before = change.replaces and change.replaces.serializable_value("partner_address")
+    before = getattr(change.replaces, "partner_address", "")
     return bool(before) and name_key(before) == name_key(partner.address)
 
 

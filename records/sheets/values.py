@@ -10,7 +10,7 @@ from printing.cells import Filler, Values
 from records.contracts.subcontract_consents import copied_consents
 from records.interview.script import in_cell
 from records.models import LinkageVersion, OutOfPurposeUseVersion, OutsourcingVersion, ProvisionVersion, RecordVersion
-from records.models.parts import SUBCONTRACTS, ChangeKind, WithPartner, WithPeriod
+from records.models.parts import SUBCONTRACTS, WithPartner, WithPeriod
 from records.sheets.brackets import bracket_values
 from records.sheets.grounds import ground_texts
 from records.sheets.kinds import OUT_OF_PURPOSE, PROVISION, is_judged_by_act, kind_of
@@ -195,7 +195,7 @@ def _first_start(record: RecordVersion) -> dict[str, str]:
     if first.is_change or first.is_superseded:
         versions = kind.model.objects.filter(**{kind.identity: getattr(record, f"{kind.identity}_id")})
         first = versions.filter(valid_from__isnull=False, is_superseded=False).order_by("valid_from").first() or first
-    name = "renewed_start" if record.change_kind == ChangeKind.RENEWAL else "first_start"
+    name = "renewed_start" if record.is_renewal else "first_start"
     return {name: (written(first.period_from) or written(first.continues_from)).removesuffix(OPEN_END)}
 
 

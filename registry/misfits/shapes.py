@@ -5,12 +5,12 @@ import unicodedata
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
-from datetime import date
+from datetime import date, timedelta
 from functools import reduce
 from operator import or_
 from typing import NamedTuple
 
-from django.db.models import Exists, OuterRef, Q
+from django.db.models import Exists, F, OuterRef, Q
 
 from common.wareki import format_date
 from history.versions import in_force_on
@@ -32,6 +32,7 @@ class Breach(NamedTuple):
     since: date
     cause: Cause | None = None
     is_early: bool = False
+    lacking: Version | None = None  # the other entry, where a change of that one settles it
 
 
 class Shape:
@@ -132,6 +133,48 @@ class Among(Shape):
         words = f"{where}から除かれた{quoted(dropped)}が、{own}に残っています。"
         cause = Cause(f"items-{self.source.key(source)}", f"{self.source.named(source)}から除かれた項目が残る記録")
         return Breach(row, words, sorted(dropped), since, cause)
+
+
+class AmongAlsoAdded(Among):
+    """As `Among`, and the source has each item that a row among `changes` added within `recent`."""
+
+    def __init__(self, fields: Sequence[str], source: Source, of: str, recent: timedelta, changes: Q) -> None:
+        super().__init__(fields, source, of)
+        self.recent = recent
+        self.changes = changes & Q(replaces__isnull=False)
+
+    def suspects(self, day: date) -> Q:
+        differs = reduce(or_, (~Q((name, F(f"replaces__{name}"))) for name in self.columns))
+        return super().suspects(day) | Q(differs, self.changes, valid_from__gt=day - self.recent)
+
+    def breaches(self, rows: Sequence[Version], reading: Reading) -> Iterator[Breach]:
+        dropped = {breach.row: breach for breach in super().breaches(rows, reading)}
+        yield from dropped.values()
+        changes = [row for row in rows if row not in dropped and row.valid_from > reading.day - self.recent]
+        added = self._added(changes)
+        for row, entries in zip(
+            added, reading.entries(self.source, list(added), [self.of]) if added else (), strict=True
+        ):
+            for source in (versions[-1] for versions in entries):
+                present = _text(source, self.of, getattr(source, self.of))
+                if present.strip() and (missing := [item for item in added[row] if item not in present]):
+                    where = f"{self.source.named(source)}の{_label(source, self.of)}"
+                    words = f"変更で追加した{quoted(missing)}が、{where}にありません。"
+                    yield Breach(row, words, sorted(missing), row.valid_from, lacking=source)
+
+    def _added(self, rows: Sequence[Version]) -> dict[Version, list[str]]:
+        if not rows:
+            return {}
+        former = [f"replaces__{name}" for name in self.columns]
+        changes = type(rows[0]).objects.filter(self.changes, pk__in=[row.pk for row in rows])
+        before = {pk: " ".join(texts) for pk, *texts in changes.values_list("pk", *former)}
+        added = {}
+        for row in rows:
+            had = unicodedata.normalize("NFKC", before.get(row.pk, ""))
+            own = " ".join(_BRACKET.sub(" ", _text(row, name, getattr(row, name))) for name in self.columns)
+            if had and (items := [item for item in _items(own) if item not in had]):
+                added[row] = items
+        return added
 
 
 @dataclass(frozen=True)

@@ -20,6 +20,7 @@ from organization.models import Department, OrganizationChange, Role
 from organization.moves.cancellations import cancel_change
 from organization.reorganizing import NewDepartment, reorganize
 from organization.rules import NotPermitted
+from records.contracts.follow_ups import UnsignedContracts
 from records.contracts.services import partners, renewals, successions
 from records.importing.businesses import Business
 from records.misfits import ChangedFacts
@@ -109,7 +110,9 @@ def correct(ward, record, **values):
 
 
 def tasks(user, day=None):
-    return {task.url: task for group in groups(user, day, only="misfits") for task in group.rows}
+    """Without the signature that every new contract is asked for."""
+    rows = [task for group in groups(user, day, only="misfits") for task in group.rows]
+    return {task.url: task for task in rows if task.state[1] != UnsignedContracts.label}
 
 
 def differences(day=TODAY):

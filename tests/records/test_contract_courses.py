@@ -93,7 +93,7 @@ def test_a_move_reaches_the_sheets_of_a_partner_that_was_registered_after_them(w
     sheet = one_off(ward, "入力", partner_name="見本入力㈱")
     company = partner("見本入力株式会社", address="見本市旧町1")
     edit_partner(company, values={"address": "見本市新町2"}, lock=company.lock, on=MARCH, actor=ward.head)
-    assert "現在の住所は、「見本市新町2」" in text(ward.clerk, sheet.get_absolute_url())
+    assert "の住所は「見本市新町2」" in text(ward.clerk, sheet.get_absolute_url())
     assert "記録票の住所：見本市旧町1" in text(ward.clerk, company.get_absolute_url())
     assert Notice.objects.filter(user=ward.clerk, text__contains="見本市新町2").count() == 1
 

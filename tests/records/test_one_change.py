@@ -13,7 +13,7 @@ from councils.papers import filing_summary
 from history.writing import SYSTEM
 from organization.models import Role
 from records.contracts.services import renewals
-from records.contracts.services.partners import create_partner, edit_partner
+from records.contracts.services.partners import create_partner
 from records.filings.links import question_url
 from records.models import OutsourcingVersion
 from records.papers import packet
@@ -28,12 +28,13 @@ from registry.misfits import queries
 from registry.models import PlanChange
 from registry.plans import services as plans
 from registry.plans.menu import plan_url
+from registry.services import register_activity
 from tests.organization.factories import person
 from tests.records import contracts
 from tests.records import factories as made
 from tests.records.registers import SOON, Activity, File
 from tests.records.test_filings import CATEGORIES, cell, clerk_of, press
-from tests.registry.factories import registered_activity
+from tests.registry.factories import registered_activity, submitted_change_of
 from tests.reverses.running import clock
 from tests.visiting import Visitor, words_of
 
@@ -130,9 +131,9 @@ def test_one_more_item_leaves_the_period_and_folds_the_earlier_findings():
     (row,) = clerk.client.get(f"{listed}&format=json").json()["rows"]
     assert (row["期間"], row["開始年度"]) == ("R5.6.1から", "令和5年度")
     assert "R5.6.1から" in words_of(clerk.open(listed).root.xpath("//tbody/tr")[0])
-    for day in (SOON - timedelta(days=1), SOON):
+    for day, changed in ((SOON - timedelta(days=1), ""), (SOON, f"（{format_date(SOON)}変更）")):
         related = clerk.open(reverse("view_impact", args=["outsourcing-partner", record.pk], query={"as_of": day}))
-        assert related.root.xpath("//td[normalize-space() = '令和5年6月1日から']")
+        assert related.root.xpath(f"//td[normalize-space() = '令和5年6月1日から{changed}']")
 
     second, _ = change(accepted, "work", SOON + timedelta(days=30), work="別の作業")
     assert "令和5年6月1日以降継続" in printed(second)
@@ -150,24 +151,45 @@ def test_a_finding_that_the_change_causes_is_shown():
 def test_an_added_item_that_the_activity_lacks_is_a_finding():
     activity = registered_activity(made.section("収納課"), items="1氏名、2電話番号", number_as_printed="9004-07")
     record = running(items="氏名、年齢", activity_number="9004-07", activity_name=activity.name)
-    _, sheet = change(record, "items", items="1氏名、2年齢、3電話番号、4口座番号", **CATEGORIES)
-    assert "追加した「口座番号」が、業務登録の記録項目にありません" in cell(sheet, "items")
+    draft, sheet = change(record, "items", items="1氏名、2年齢、3電話番号、4口座番号", **CATEGORIES)
+    assert "変更で追加した「口座番号」が、" in words_of(sheet.root.xpath("//*[@data-foreseen]")[0])
+    accept(draft.proposal)
+
+    def owed():
+        found = queries.of_departments(None, SOON, SYSTEM)
+        return [misfit.remedies[0].url for misfit in found if misfit.rule.code.startswith("among-items")]
+
+    assert owed() == [reverse("revise_activity", args=[activity.pk])]
+    register_activity(submitted_change_of(activity, items="氏名、電話番号、口座番号"), on=SOON, actor=SYSTEM)
+    assert owed() == []
 
 
-def test_a_move_asks_for_the_register_of_partners_from_its_day(monkeypatch):
+def test_a_move_is_asked_of_the_other_sheets_at_once_and_of_the_register_of_partners_from_its_day(monkeypatch):
     values = {"name": "見本商事", "address": "見本市旧町1"}
     partner = create_partner(values=values, token=uuid4(), actor=SYSTEM)
     record = running(LINKAGE, partner_name=partner.name, partner_address=partner.address)
+    named = {"partner_name": partner.name, "partner_address": partner.address}
+    other = running(LINKAGE, department=made.section("税務課"), **named)
     (moved,) = accept(change(record, "partner", partner_address="見本市新町1")[0].proposal)
 
     def asked(day):
         monkeypatch.setattr(timezone, "now", clock(day))
-        return [found.row for found in queries.of_departments(None, day, SYSTEM) if "moved" in found.rule.code]
+        found = queries.of_departments(None, day, SYSTEM)
+        return {misfit.row: misfit.remedies[0].url for misfit in found if "住所" in misfit.words}
 
-    assert (asked(SOON - timedelta(days=1)), asked(SOON)) == ([], [moved])
-    assert "旧町1」です" not in clerk_of(record.proposal).open(moved.get_absolute_url()).response.text
-    edit_partner(partner, values={"address": "見本市新町1"}, lock=partner.lock, on=SOON, actor=person(Role.OFFICE))
-    assert asked(SOON) == []
+    ((sheet, url),) = asked(SOON - timedelta(days=1)).items()
+    clerk = clerk_of(other.proposal)
+    press(clerk, clerk.open(url), "変更の案件を作成", reason="移転のため")
+    (followed,) = accept(sheet.replaced_by.get().proposal)
+    assert (sheet, followed.partner_address, followed.valid_from) == (other, "見本市新町1", SOON)
+    assert asked(SOON - timedelta(days=1)) == {}
+
+    url = asked(SOON)[moved]
+    clerk = clerk_of(record.proposal)
+    assert "旧町1」です" not in clerk.open(moved.get_absolute_url()).response.text
+    press(clerk, clerk.open(url), "保存")
+    partner.refresh_from_db()
+    assert (partner.address, asked(SOON)) == ("見本市新町1", {})
 
 
 @pytest.mark.parametrize(("answer", "first_day"), [("same", date(2023, 6, 1)), ("another", SOON)])

@@ -107,5 +107,10 @@ class EditPartnerView(ServiceFormView):
     def form_options(self) -> dict[str, Any]:
         return {"instance": copy(self.object)}
 
+    def get_initial(self) -> dict[str, Any]:
+        """台帳の点検 links here with the address that an accepted change has given."""
+        address = self.request.GET.get("address")
+        return super().get_initial() | ({"address": address} if address and self.request.method == "GET" else {})
+
     def perform(self, form: Any) -> Any:
         return self.call_service(values=form.values(), lock=form.cleaned_data["lock"])

@@ -2,9 +2,9 @@
 
 from collections.abc import Callable
 from datetime import date
-from typing import Any
+from typing import Any, cast
 
-from django.db.models import Case, CharField, Q, Value, When
+from django.db.models import Case, CharField, Field, Q, Value, When
 from django.db.models.functions import Cast, Coalesce, Concat, Left, NullIf
 from django.utils.html import format_html, format_html_join
 from django.utils.safestring import SafeString
@@ -17,7 +17,7 @@ from organization.department_names import full_name_of
 from records.importing.identifying import subject_of
 from records.models import RecordVersion
 from records.models.grounds import NumberData, SensitiveData
-from records.models.parts import GROUND_CODES, ChangeKind, WithPeriod
+from records.models.parts import GROUND_CODES, WithPeriod
 from records.models.record_versions import OWNER
 from records.proposals import late_filings
 from records.register.hits import state_of
@@ -27,6 +27,7 @@ from records.sheets.kinds import KINDS, LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, PR
 from web.columns import Column, Kind, extra_column
 from web.routes import link_to
 
+_DAY = cast(Field, StartTransform.output_field)
 _NAMED = 40  # characters of 委託内容 that stand for a missing 件名
 
 
@@ -47,7 +48,7 @@ def _shown_period(record: RecordVersion) -> str:
     """「R9.2.15から」 alone would read as the day on which the contract began."""
     if began := getattr(record, "period_began", None):
         return _period(record, began)
-    if record.serializable_value("change_kind") == ChangeKind.RENEWAL:
+    if getattr(record, "is_renewal", False):
         return _period(record) + "（更新）"
     is_later_part = record.is_change and getattr(record, "continues_from", None)
     return _period(record) + ("（変更後）" if is_later_part else "")
@@ -60,9 +61,8 @@ def _exported_period(record: WithPeriod) -> str:
 def _first_day(kind: RecordKind) -> Coalesce:
     """Return the day on which the period began, which for a change may be before its own."""
     began = NullIf("linked_on__start" if kind is LINKAGE else "period_began__start", Value(""))
-    day = StartTransform.output_field
-    of_change = Case(When(replaces__isnull=False, valid_from__isnull=False, then=began), output_field=day)
-    return Coalesce(of_change, Cast("valid_from", CharField()), output_field=day)
+    of_change = Case(When(replaces__isnull=False, valid_from__isnull=False, then=began), output_field=_DAY)
+    return Coalesce(of_change, Cast("valid_from", CharField()), output_field=_DAY)
 
 
 def _route(record: Any) -> str:
@@ -89,7 +89,7 @@ _PERIOD = Column(
     "期間", _shown_period, "num", export_value=_exported_period,
     expression=Coalesce(
         NullIf("period_began__start", Value("")), Concat("period_from__start", "continues_from__start"),
-        output_field=StartTransform.output_field,
+        output_field=_DAY,
     ),
 )  # fmt: skip
 _ROUTE = Column("手続区分", _route, expression="route", export_label="経路")
@@ -173,7 +173,7 @@ def _grounds(record: Any) -> str:
 EXTRA = {code: _extra(kind) for code, kind in KINDS.items()}
 _ALL = ["activity__number", "activity_name", "department_name", "status", "valid_from", "valid_to", "ends_on"]
 _GROUNDS = ["criterion_type", "grounds", "applied_on"]
-_DATED = [*_ALL, "continues_from", "period_from", "period_to", "period_began", "route", "replaces"]
+_DATED = [*_ALL, "continues_from", "period_from", "period_to", "period_began", "change_kind", "route", "replaces"]
 FIELDS = {
     LINKAGE.code: [*_ALL, "partner_name", "linked_on", "changed_on", "replaces", "council_date", "consultation_number"],
     OUT_OF_PURPOSE.code: [*_DATED, "providing_activity_name", "providing_department_name", *_GROUNDS],

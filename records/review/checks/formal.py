@@ -9,7 +9,6 @@ from dataclasses import dataclass
 
 from common.wareki import format_date
 from history.errors import DomainError
-from printing.marks import added_items
 from records.models import ActGround, Ground, OutOfPurposeUseVersion, RecordVersion
 from records.models.parts import WithPeriod
 from records.proposals.late_filings import MARK, late_filing
@@ -17,14 +16,12 @@ from records.proposals.services.criteria import require_open
 from records.review.checks.base import Finding, Level, Passage, Rule, Spot
 from records.review.checks.comparing import comparisons
 from records.review.checks.fields import field_of_problem, start_field
-from records.review.checks.items import missing, split_items
 from records.review.checks.reading import Facet, Reading, folded
 from records.review.checks.words import is_public_body
 from records.review.services.completeness import NO_NUMBER, lacks_number, missing_fields, missing_labels
 from records.review.services.contradictions import contradictions
 from records.review.services.remarks import remarks
 from records.sheets.kinds import LINKAGE, kind_of, sheet_name
-from registry.misfits.shapes import quoted
 from registry.models import UNDECIDED, ActivityVersion
 
 SHEET = "記録票の様式（第3号様式、第5号様式）"
@@ -91,10 +88,7 @@ def _registered(reading: Reading) -> Finding | None:
     versions = ActivityVersion.objects.filter(activity__in=activities, valid_from__isnull=False)
     for version in versions.select_related("department"):
         registered.setdefault(version.activity_id, []).append(version)
-    spots = [Spot(side.record, line, side.field) for side in sides for line in _of_activity(side, registered)]
-    for record in reading.records:
-        spots += _unregistered_items(record, registered.get(record.serializable_value("activity"), []))
-    return _of_spots(spots)
+    return _of_spots(Spot(side.record, line, side.field) for side in sides for line in _of_activity(side, registered))
 
 
 @dataclass(frozen=True)
@@ -162,18 +156,6 @@ def _of_activity(side: _Business, registered: dict[int, list[ActivityVersion]]) 
     abolished = next((one.abolished_on for one in versions if one.abolished_on), None)
     if standing and abolished and not side.record.is_end and (end is None or abolished < end):
         yield f"{side.words}は、{format_date(abolished)}に廃止となります。記録票の期間または業務を見直してください。"
-
-
-def _unregistered_items(record: RecordVersion, versions: list[ActivityVersion]) -> Iterator[Spot]:
-    """Only what a change adds: a sheet may word its other items in its own way."""
-    first = kind_of(record).period(record)[0]
-    listed = "\n".join(version.items for version in versions if first and version.in_force(first))
-    for name in ("items", "provided_items", "received_items"):
-        if listed and record.is_change and hasattr(record, name):
-            added = split_items("、".join(added_items(getattr(record, name), getattr(record.replaces, name))))
-            if names := [item.text for item in missing(added, split_items(listed)) if item.text not in listed]:
-                advice = "業務登録の変更も必要か確認してください。"
-                yield Spot(record, f"追加した{quoted(names)}が、業務登録の記録項目にありません。{advice}", name)
 
 
 def _basis_fits(reading: Reading) -> Finding | None:

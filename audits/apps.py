@@ -17,7 +17,7 @@ class AuditsConfig(AppConfig):
         from audits.services import trail_checks
         from audits.shares import register_shares
         from audits.sheets import register_paper
-        from audits.trail.backlog import keep_up
+        from audits.trail.backlog import keep_grouping, keep_up
         from audits.trail.erasures import forget
         from audits.trail.indexing import complete
         from audits.upgrading import after_migrate
@@ -32,6 +32,7 @@ class AuditsConfig(AppConfig):
         housekeeping.register(lambda now: complete(), "変更履歴の索引の更新")
         hourly.register(lambda now: complete(), "変更履歴の索引の更新")
         ticker.register(keep_up)
+        ticker.register(keep_grouping)
         rows_written.connect(forget, sender=Erasure)
         register_purposes()
         register_documents()

@@ -4,7 +4,7 @@ from collections.abc import Mapping
 from dataclasses import replace
 
 from dispatches.models import Dispatch
-from history import changes
+from history import actions, changes
 from organization import rules
 from organization.models import User
 from organization.permissions.dispatches import DISPATCHES
@@ -20,6 +20,6 @@ def dispatch_entries(kind: str, names: Mapping[int, str], user: User) -> list[ch
     entries = []
     for entry in changes.entries(dispatches):
         shown = [change for change in entry.changes if change.label in labels]
-        if shown or entry.action in DISPATCHES:
+        if shown or (entry.action in DISPATCHES and not actions.is_accessory(entry.action)):
             entries.append(replace(entry, subject=f"{names[entry.row.row]}の決裁・送付", changes=shown))
     return entries

@@ -34,11 +34,20 @@ class Untyped(str):
 
 
 _ACTIONS: dict[str, Action] = {}
+_ACCESSORIES = {
+    "carry_change", "carry_correction", "edit_collecting_forms", "keep_paper", "redraft_section", "refresh_dispatch",
+    "store_file",
+}  # fmt: skip
 
 
 def register(code: str, label: str, *, needs_reason: bool = False, effect: Effect = Effect.ACT) -> None:
     """Make `code` known; called while the applications start."""
     _ACTIONS[code] = Action(code, label, needs_reason, effect)
+
+
+def is_accessory(code: str) -> bool:
+    """Return whether a person's other action in the same request is what they really did."""
+    return code in _ACCESSORIES or (code in _ACTIONS and _ACTIONS[code].effect is Effect.LOOK)
 
 
 def effect(code: str) -> Effect:

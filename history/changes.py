@@ -3,7 +3,7 @@
 from collections.abc import Collection, Iterable, Mapping
 from dataclasses import dataclass, replace
 from datetime import date, datetime
-from itertools import accumulate
+from itertools import accumulate, zip_longest
 from typing import Any
 
 from django.db import models
@@ -65,20 +65,32 @@ def entries(rows: Iterable[models.Model], subjects: Mapping[models.Model, str] |
     """
     rows = list(rows)
     trails = trails_of(rows)
-    found: list[tuple[datetime, int, str, Entry]] = []
+    found: list[tuple[datetime, int, Entry]] = []
     for row in rows:
-        trail = trails[type(row), row.pk]
+        trail = _last_of_each_step(trails[type(row), row.pk])
         names = Names(row)
         subject = (subjects or {}).get(row, row.trail_subject)  # type: ignore[attr-defined]
         # A clock that was set back does not turn the order round.
         reached = accumulate((written.history_date for written in trail), max)
         for before, after, at in zip([None, *trail], trail, reached, strict=False):
-            entry = _entry(row, before, after, names, subject)
-            found.append((at, after.history_id, f"{after.request_id}/{after.action}", entry))
+            found.append((at, after.history_id, _entry(row, before, after, names, subject)))
     if subjects:
         return _grouped(found)
     found.sort(key=lambda item: item[:2], reverse=True)
     return [entry for *_, entry in found]
+
+
+def _last_of_each_step(trail: list[Any]) -> list[Any]:
+    """A step may save a row several times. The row's first write always stays."""
+
+    def step(written: Any) -> tuple[object, ...]:
+        return written.request_id, written.history_user_id, written.action, written.history_change_reason
+
+    return [
+        written
+        for written, following in zip_longest(trail, trail[1:])
+        if written is trail[0] or not (written.request_id and following and step(written) == step(following))
+    ]
 
 
 def between(pairs: Iterable[tuple[Any, Any]]) -> list[list[Change]]:
@@ -107,13 +119,27 @@ def trails_of(rows: Iterable[Any]) -> dict[tuple[type, Any], list[Any]]:
     return found
 
 
-def _grouped(found: list[tuple[datetime, int, str, Entry]]) -> list[Entry]:
+def _grouped(found: list[tuple[datetime, int, Entry]]) -> list[Entry]:
     """One entry for each request and action; what no request wrote (a command) stays by itself."""
+    main: dict[tuple[str, int], Entry] = {}
+    for *_, entry in found:
+        if not actions.is_accessory(entry.action):
+            main.setdefault((entry.after.request_id, entry.after.history_user_id), entry)
     groups: dict[object, list[tuple[datetime, int, Entry]]] = {}
-    for number, (when, serial, key, entry) in enumerate(found):
-        groups.setdefault(number if key.startswith("/") else key, []).append((when, serial, entry))
+    for number, (when, serial, entry) in enumerate(found):
+        request = entry.after.request_id
+        if request and actions.is_accessory(entry.action):
+            lead = main.get((request, entry.after.history_user_id), entry)
+            reason = entry.typed_reason or lead.reason
+            entry = replace(entry, action=lead.action, action_label=lead.action_label, reason=reason)
+        groups.setdefault((request, entry.action) if request else number, []).append((when, serial, entry))
     newest_first = sorted(groups.values(), key=lambda group: max(item[:2] for item in group), reverse=True)
-    return [joined([entry for *_, entry in group]) for group in newest_first]
+    return [joined(_telling([entry for *_, entry in group])) for group in newest_first]
+
+
+def _telling(parts: list[Entry]) -> list[Entry]:
+    """Leave out the rows of which a step only renewed the bookkeeping, if it did more."""
+    return [part for part in parts if part.changes or not part.after.instance_type.BOOKKEEPING] or parts
 
 
 def joined(parts: list[Entry]) -> Entry:
@@ -152,6 +178,11 @@ def _entry(row: models.Model, before: Any, after: Any, names: "Names", subject: 
     )
 
 
+def bookkeeping_of(model: Any) -> set[str]:
+    """Return the names of the fields that only the stored values show."""
+    return {*_SNAPSHOT_FIELDS, *model.BOOKKEEPING}
+
+
 def _first_values(after: Any, names: "Names") -> list[Change]:
     shown = after.instance_type.SHOWN_AT_CREATION
     if not shown:
@@ -164,7 +195,7 @@ def _changes_on_page(row: models.Model, before: Any, after: Any, names: "Names")
     """The end of a setting's period is shown as its form asks for it."""
     old, new = (getattr(state, last_days.STORED, None) for state in (before, after))
     if old == new or isinstance(row, VersionModel):
-        return _changes(before, after, names, _SNAPSHOT_FIELDS)
+        return _changes(before, after, names, bookkeeping_of(after.instance_type))
     end = Change(last_days.last_day_label(type(row)), last_days.last_day_text(old), last_days.last_day_text(new))
     return [*_changes(before, after, names, [last_days.STORED]), end]
 

@@ -124,6 +124,8 @@ class TrackedWrites(models.Model):
     TRAIL_LABELS: ClassVar[Mapping[str, str]] = {}
     # The fields that a page's history shows with the row's first write.
     SHOWN_AT_CREATION: ClassVar[Collection[str]] = ()
+    # The fields that nobody enters, and that a page's history leaves to the stored values.
+    BOOKKEEPING: ClassVar[Collection[str]] = ()
 
     objects = TrackedQuerySet.as_manager()
 

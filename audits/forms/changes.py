@@ -46,9 +46,10 @@ class ChangeSearchForm(PeriodForm):
     )
     department = forms.CharField(label="操作者の所属", required=False, max_length=100)
     reason = forms.CharField(label="理由・取込みのファイル", required=False, max_length=200)
-    # From links, not typed: one person whatever the name was then, one record.
+    # From links, not typed: one person whatever the name was then, one record, the rows of one operation.
     actor = forms.IntegerField(required=False, min_value=1, max_value=2**62, widget=forms.HiddenInput)
     record = forms.IntegerField(required=False, min_value=1, max_value=2**62, widget=forms.HiddenInput)
+    operation = forms.IntegerField(required=False, min_value=1, max_value=2**62, widget=forms.HiddenInput)
 
     field_order = ("q", "register", "field", "who", "department", "reason", "since", "until")
     optional_notes = dict.fromkeys(field_order, "")
@@ -75,6 +76,20 @@ class ChangeSearchForm(PeriodForm):
         """What was asked, label and words, as a paper says it."""
         asked = [(self[name], self.cleaned_data[name]) for name in self.field_order if self.cleaned_data[name]]
         return [(str(box.label), _words(box.name, value)) for box, value in asked]
+
+    def chips(self) -> list[tuple[str, str]]:
+        """The words and the parameter of each folded filter that is in use."""
+        given = self.cleaned_data
+        patterns = {"since": "{value}以後", "until": "{value}以前", "record": "1件の記録", "operation": "1回の操作"}
+        return [
+            (patterns.get(name, "{label}：{value}").format(label=self[name].label, value=_words(name, value)), name)
+            for name in (*self.field_order[1:], "record", "operation")
+            if (value := given.get(name))
+        ]
+
+    @property
+    def folded(self) -> list[forms.BoundField]:
+        return [self[name] for name in ("since", "until", "who", "department", "register", "field", "reason")]
 
 
 class RecordDaysForm(WardForm):

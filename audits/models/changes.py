@@ -6,17 +6,15 @@ from django.apps import apps
 from django.core.exceptions import ValidationError
 from django.core.validators import MaxValueValidator, MinValueValidator
 from django.db import models
-from django.db.models import F
+from django.db.models import F, Q
 
 from audits.trail import registers
 from history.keyed_texts import KeyedTextField
 from history.models import TrackedModel
 from history.periods import PeriodQuerySet, period_is_not_empty
 
-_CODE = re.compile(r"[a-z][a-z0-9_.:,-]*|[0-9a-f]{32,}|[{\[].*", re.DOTALL)  # also digests and JSON
 _PART = re.compile("[a-z_]+")
-_SUMMARIZED = 3
-_LEFT_UNTICKED = ["", "いいえ"]  # without its value, a label such as 流会 would read as a fact
+BY_PERSON = Q(actor__isnull=False)
 
 
 class IndexedChange(models.Model):
@@ -39,6 +37,10 @@ class IndexedChange(models.Model):
     fields = models.TextField("変更項目", blank=True)  # their labels, a line each
     changes = models.JSONField("変更の内容", default=list)  # [label, before, after]
     key = models.TextField("検索キー", blank=True)
+    # Null for the system's rows, and until `audits.trail.grouping` has reached those of an earlier release.
+    request_id = models.CharField("要求番号", max_length=32, null=True)
+    operation = models.BigIntegerField("同じ操作の最初の履歴の番号", null=True)
+    is_creation = models.BooleanField("最初の保存", null=True)
 
     class Meta:
         verbose_name = "変更の索引"
@@ -46,6 +48,8 @@ class IndexedChange(models.Model):
         indexes = [
             models.Index(name="indexedchange_record", fields=["register", "record", "sequence"]),
             models.Index(name="indexedchange_actor", fields=["actor", "sequence"]),
+            models.Index(name="indexedchange_request", fields=["request_id"], condition=Q(request_id__isnull=False)),
+            models.Index(name="indexedchange_operation", fields=["operation", "sequence"], condition=BY_PERSON),
         ]
 
     def __str__(self) -> str:
@@ -63,18 +67,6 @@ class IndexedChange(models.Model):
             return self.subject
         is_known = self.register in registers.tracked_models()
         return registers.filter_label(self.register) if is_known else registers.RETIRED
-
-    @property
-    def summary(self) -> list[list[str]]:
-        """The first changes whose values a reader understands."""
-        readable = [one for one in self.changes if not any(_CODE.fullmatch(value) for value in one[1:])]
-        return readable[:_SUMMARIZED]
-
-    @property
-    def other_fields(self) -> list[str]:
-        """The labels of the changes that `summary` leaves to the record's own page."""
-        shown = self.summary
-        return [change[0] for change in self.changes if change not in shown and change[1:] != _LEFT_UNTICKED]
 
     @property
     def register_name(self) -> str:

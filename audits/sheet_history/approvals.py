@@ -4,6 +4,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from datetime import datetime
 
+from audits.sheet_history.action_kinds import ActionKind
 from audits.sheet_history.writes import Write
 from history.call_offs import CALL_OFF_START
 from organization import paper_approvals
@@ -12,7 +13,6 @@ from registry.plans.services import CALL_OFF, MOVE
 
 RENEWALS = ("approve_renewal", "submit_renewal")
 PLAN_ACCEPTANCES = (MOVE, CALL_OFF, CALL_OFF_START, *LATE_ACTIONS)
-_OWN_WORK = ("submit_proposal", "submit_renewal")
 
 
 @dataclass(frozen=True)
@@ -33,11 +33,11 @@ class Request:
 
 def approval_in(write: Write) -> Approval | None:
     """Return the approval that a step of the procedure gave."""
-    is_approval = write.action.startswith("approve_") or write.action in _OWN_WORK
-    may_name_paper = is_approval or write.action.startswith(("register_", "accept_plan_"))
+    is_approval = write.kind in (ActionKind.APPROVAL, ActionKind.SELF_APPROVAL)
+    may_name_paper = is_approval or write.kind is ActionKind.ACCEPTANCE
     if may_name_paper and paper_approvals.SKIPPED in write.reason:
         return Approval(write.reason)
-    if write.action in _OWN_WORK:
+    if write.kind is ActionKind.SELF_APPROVAL:
         return Approval(f"{write.person}（自己承認）", write.when)
     return Approval(str(write.person), write.when) if is_approval else None
 

@@ -2,6 +2,7 @@
 
 from collections.abc import Iterator, Sequence
 
+from audits.sheet_history.action_kinds import ActionKind
 from audits.sheet_history.fields import TracedField
 from audits.sheet_history.registers.base import Comment, Entry, Version
 from audits.sheet_history.replay import Replay
@@ -50,7 +51,7 @@ class Reasons:
 
     def _return_of(self, comment: Comment) -> Write | None:
         returns = [step.returned for step in self._replay.steps if step.returned and step.version == comment.version]
-        if comment.written.action.startswith("return_"):  # 0.8.0 stored an activity's just after its return
+        if comment.written.kind is ActionKind.RETURN:  # 0.8.0 stored an activity's just after its return
             return next((write for write in reversed(returns) if write.when <= comment.written.when), None)
         return next((write for write in returns if write.when >= comment.written.when), None)
 

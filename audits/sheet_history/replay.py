@@ -11,17 +11,14 @@ from datetime import date
 from django.db.models import Model
 from django.utils import timezone
 
+from audits.sheet_history.action_kinds import ActionKind
 from audits.sheet_history.approvals import Request, approval_in, request_behind
 from audits.sheet_history.fields import Snapshot, TracedField
-from audits.sheet_history.steps import Edit, Phase, Step, is_drafting
+from audits.sheet_history.steps import Edit, Phase, Step
 from audits.sheet_history.writes import Write, operations
 from file_register.models import PublicEntry
 from history.changes import Names
 
-_CARRIES = ("carry_change", "carry_correction")
-_UNDOS = ("undo_", "cancel_")
-_RETURNS = ("return_", "send_back_")
-_ACCEPTANCES = ("register_activity", "register_personal_file", "accept_proposal")
 _DRAFT = "draft"
 
 
@@ -59,7 +56,7 @@ class VersionState:
         standing = [edits[-1] for edits in self.edits.values() if edits and edits[-1].version == self.pk]
         for edit in standing:
             edit.approval = approval_in(write) or edit.approval
-            if write.action in _ACCEPTANCES:
+            if write.kind is ActionKind.ACCEPTANCE:
                 edit.acceptance = write
 
 
@@ -106,11 +103,11 @@ class Replay:
     def _follow_procedure(self, write: Write) -> None:
         version = self.versions.setdefault(write.row.pk, VersionState(write, write, reason=write.reason))
         version.last = write
-        if version.is_draft and is_drafting(write.action) and write.reason:
+        if version.is_draft and write.kind is ActionKind.DRAFTING and write.reason:
             version.reason = write.reason
         if write.status == write.former_status:
             return
-        if write.action.startswith(_RETURNS):
+        if write.kind is ActionKind.RETURN:
             version.returned = write
         elif write.status not in (_DRAFT, "withdrawn"):
             version.was_handed_on = True
@@ -146,7 +143,9 @@ class Replay:
         return self.steps[-1]
 
     def _phase(self, version: VersionState, write: Write) -> Phase | None:
-        if not (version.is_draft and is_drafting(write.action)) or version.last.row.serializable_value("ends_on"):
+        if not (version.is_draft and write.kind is ActionKind.DRAFTING) or version.last.row.serializable_value(
+            "ends_on"
+        ):
             return None
         if version.returned:
             return Phase.RETURNED
@@ -171,7 +170,7 @@ class Replay:
             text = texts[traced.name]
             if text == version.texts.get(traced.name, ""):
                 continue
-            taken = self._taken_edits(version, traced.name, text, step.first.action, is_rebased=is_rebased)
+            taken = self._taken_edits(version, traced.name, text, step.first.kind, is_rebased=is_rebased)
             if not (is_rebased and not is_new and taken is not None):
                 is_original = step.phase is Phase.CREATION or (is_new and version.base is None)
                 self._note(version, traced, text, step, is_original=is_original)
@@ -187,19 +186,19 @@ class Replay:
                 version.edits[traced.name] = base.edits.get(traced.name, [])
 
     def _taken_edits(
-        self, version: VersionState, name: str, text: str, action: str, *, is_rebased: bool
+        self, version: VersionState, name: str, text: str, kind: ActionKind, *, is_rebased: bool
     ) -> list[Edit] | None:
         """Return the edits of a text that this step only restores or carries over; None for one that it writes."""
         own = version.edits.get(name, [])
-        if action.startswith(_UNDOS):
+        if kind is ActionKind.UNDO:
             for position in reversed(range(len(own))):
                 if own[position].before == text:
                     return own[:position]
         base = version.base
-        follows_base = is_rebased or version.is_draft or action in _CARRIES
+        follows_base = is_rebased or version.is_draft or kind is ActionKind.CARRY
         if base and follows_base and base.texts.get(name) == text:
             return base.edits.get(name, [])
-        if action in _CARRIES:
+        if kind is ActionKind.CARRY:
             for other in sorted(self.versions.values(), key=_first_day, reverse=True):
                 if _first_day(other) < _first_day(version) and other.texts.get(name) == text:
                     return other.edits.get(name, [])

@@ -28,8 +28,6 @@ _SHORT_LABELS = {
     "register_activity": "登録",
     "register_personal_file": "登録",
 }
-# Anything else that reaches a draft, such as a transfer, keeps its own name.
-_DRAFTING = ("create_", "add_", "copy_", "find_", "revise_", "edit_", "answer_", "keep_")
 
 
 class Phase(Enum):
@@ -86,7 +84,3 @@ class Edit:
 
 def short_label(write: Write) -> str:
     return _SHORT_LABELS.get(write.action, write.label)
-
-
-def is_drafting(action: str) -> bool:
-    return action.startswith(_DRAFTING)

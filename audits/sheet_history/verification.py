@@ -1,6 +1,6 @@
 """What the last verification of the trail says about one entry."""
 
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 from datetime import date
 
@@ -22,6 +22,11 @@ class Verdict:
 
 def verdict_on(writes: Sequence[Write], today: date) -> Verdict:
     """It is green only if the verification has read the last of `writes`."""
+    return verdict_of(lambda check: _covers(check, writes), today)
+
+
+def verdict_of(covers: Callable[[TrailCheck], bool], today: date) -> Verdict:
+    """`covers` tells whether a verification has read all that the page shows."""
     check = TrailCheck.objects.last()
     if check is None:
         return Verdict("未検証")
@@ -30,7 +35,7 @@ def verdict_on(writes: Sequence[Write], today: date) -> Verdict:
     words = f"{day}{begun.hour}時{begun.minute:02}分の検証：{check}"
     if check.fault_count:
         return Verdict(words, "err", "alert")
-    if not _covers(check, writes):
+    if not covers(check):
         return Verdict("最新の変更は次回の検証で確認")
     return Verdict(words, "ok", "shield")
 

@@ -7,6 +7,7 @@ from datetime import datetime, timedelta
 
 from django.db.models import Model, QuerySet
 
+from audits.sheet_history.action_kinds import ActionKind, kind_of_action
 from history import actions
 from history.changes import Names
 from history.stories import VersionRow
@@ -49,6 +50,10 @@ class Write:
     @property
     def key(self) -> str:
         return write_key(self.table, self.number)
+
+    @property
+    def kind(self) -> ActionKind:
+        return kind_of_action(self.action)
 
     @property
     def is_of_version(self) -> bool:

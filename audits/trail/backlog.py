@@ -5,7 +5,7 @@ from django.http import HttpRequest
 from django_tasks import TaskResultStatus, task
 from django_tasks_db.models import DBTaskResult
 
-from audits.trail import indexing
+from audits.trail import grouping, indexing
 from exchange import slow_requests
 from notices.workers import queues
 
@@ -42,6 +42,11 @@ def keep_up() -> int:
     if not indexing.left() or connection.is_read_only:  # type: ignore[attr-defined]
         return 0
     return indexing.catch_up()
+
+
+def keep_grouping() -> bool:
+    """Group one batch for the worker, and return whether more may be left."""
+    return not connection.is_read_only and grouping.catch_up()  # type: ignore[attr-defined]
 
 
 def _queue() -> None:

@@ -13,7 +13,7 @@ from django.db.models import Max, OuterRef, QuerySet, Subquery
 from django.utils.dateparse import parse_datetime
 
 from audits.models import IndexedChange
-from audits.trail import erasures
+from audits.trail import erasures, grouping
 from common import progress
 from common.text import search_key
 from disclosures.models import Erasure
@@ -52,6 +52,8 @@ def catch_up() -> int:
 def complete() -> None:
     """Index all that is left."""
     total = left()
+    while grouping.catch_up():
+        continue
     while remaining := catch_up():
         progress.report(max(total - remaining, 0), total)
 
@@ -67,8 +69,9 @@ def _last() -> int:
 
 
 def _write(links: list[Link]) -> None:
+    grouping.group(rows := told(links, _without_decrypted))
     # Two who open the desk at the same time write the same.
-    IndexedChange.objects.bulk_create(rows := told(links, _without_decrypted), ignore_conflicts=True)
+    IndexedChange.objects.bulk_create(rows, ignore_conflicts=True)
     erased = [row.record for row in rows if row.register == Erasure._meta.label_lower]
     erasures.forget(Erasure.objects.filter(pk__in=erased).select_related("case"))
 
@@ -105,7 +108,7 @@ def _row(link: Link, model: Any, changes: list[Change], subjects: Mapping[Record
     register = model.instance_type._meta.label_lower if model else link.table
     subject, *names = subjects.get((register, said["id"]), [register if model else said["action_label"]])
     words = [subject, *names, *(text for change in changes for text in (change.before, change.after))]
-    return IndexedChange(
+    row = IndexedChange(
         sequence=link.sequence,
         written_at=parse_datetime(said["history_date"]),
         register=register,
@@ -121,6 +124,8 @@ def _row(link: Link, model: Any, changes: list[Change], subjects: Mapping[Record
         changes=[[change.label, change.before, change.after] for change in changes],
         key=search_key("\n".join(words)),
     )
+    grouping.note_request(row, said)
+    return row
 
 
 def _words(links: Iterable[Link], compare: Compare) -> tuple[dict[Row, list[Change]], dict[Record, list[str]]]:

@@ -3,23 +3,19 @@
 from collections.abc import Mapping
 from contextlib import suppress
 from datetime import date, datetime, time, timedelta
-from functools import partial
 from typing import Any
 
-from django.core.paginator import Paginator
 from django.db.models import Count, Max, Min, Q, QuerySet, TextField, Value
-from django.db.models.functions import Replace
-from django.http import HttpRequest
+from django.db.models.functions import Coalesce, Replace
 from django.utils import timezone
 
 from audits.models import IndexedChange
+from audits.models.changes import BY_PERSON
 from audits.trail import registers
 from audits.trail.field_labels import changed_field
 from common.exporting import Column
-from common.paging import PER_PAGE, ListPage
 from common.templatetags.ui import moment_text
-from common.text import name_key, row_number, search_key
-from common.views import url_with
+from common.text import name_key, search_key
 from common.wareki import format_date, parse
 from history import keyed_texts
 
@@ -42,8 +38,10 @@ def begin_of(day: date) -> datetime:
 def found(asked: Mapping[str, Any]) -> QuerySet[IndexedChange]:
     """The changes that fit every condition, newest first; `asked` is what ChangeSearchForm gives."""
     rows = IndexedChange.objects.order_by("-sequence")
-    exact = {"record": "record", "actor": "actor"}
+    exact = {"record": "record", "actor": "actor", "operation": "operation"}
     conditions: dict[str, Any] = {column: asked[name] for name, column in exact.items() if asked.get(name)}
+    if asked.get("operation"):
+        rows = rows.filter(BY_PERSON)  # the condition of its index
     if asked.get("who"):
         rows = rows.filter(asked["who"].condition)
     if asked.get("register"):
@@ -99,41 +97,6 @@ def not_indexed(left: int) -> str:
     return f"新しい変更{left:,}件は、検索していません。"
 
 
-def page_of(request: HttpRequest, rows: QuerySet[IndexedChange]) -> ListPage:
-    """The page before or after a change (`?older=`, `?newer=`), found by the key however far back it lies.
-
-    The pages that are counted also have numbers (`?page=`).
-    """
-    older, newer = (_number(request, name) for name in ("older", "newer"))
-    total = rows.order_by()[: COUNTED + 1].count()
-    pages = Paginator(range(min(total, COUNTED)), PER_PAGE)
-    number = pages.get_page(request.GET.get("page")).number if older is None and newer is None else 0
-    if newer is not None:
-        some = list(rows.filter(sequence__gt=newer).reverse()[: PER_PAGE + 1])
-        more_new, more_old = len(some) > PER_PAGE, True
-        some = some[:PER_PAGE][::-1]
-    else:
-        behind = rows[(number - 1) * PER_PAGE :] if number else rows.filter(sequence__lt=older)
-        some = list(behind[: PER_PAGE + 1])
-        more_new, more_old = number != 1, len(some) > PER_PAGE
-        some = some[:PER_PAGE]
-    keyed_texts.prefetch(some, "reason")
-    url = partial(url_with, request.GET, older="", newer="", page="")
-    ahead = url(page=number + 1) if 0 < number < pages.num_pages else some and url(older=some[-1].sequence)
-    back = url(page=number - 1) if number else some and url(newer=some[0].sequence)
-    return ListPage(
-        rows=some,
-        total=total,
-        words="新しい順",
-        previous=back if back and more_new else "",
-        next=ahead if ahead and more_old else "",
-        numbers=[
-            (str(one), url(page=one) if isinstance(one, int) else "", one == number)
-            for one in pages.get_elided_page_range(number or 1, on_each_side=2, on_ends=1)
-        ],
-    )
-
-
 def count_in_words(total: int) -> str:
     """「62件」, 「1,000件以上」."""
     return f"{COUNTED:,}件以上" if total > COUNTED else f"{total:,}件"
@@ -141,7 +104,8 @@ def count_in_words(total: int) -> str:
 
 def activity_of(rows: QuerySet[IndexedChange]) -> list[dict[str, Any]]:
     """操作ごとの件数 of a person's changes, the most frequent first."""
-    grouped = rows.order_by().values("action_label").annotate(count=Count("pk"), last=Max("written_at"))
+    times = Count(Coalesce("operation", "sequence"), distinct=True)
+    grouped = rows.order_by().values("action_label").annotate(count=times, last=Max("written_at"))
     return list(grouped.order_by("-count", "action_label"))
 
 
@@ -161,7 +125,3 @@ COLUMNS = [
     Column("変更の内容", change_lines),
     Column("理由・取込みのファイル", lambda row: row.reason),
 ]
-
-
-def _number(request: HttpRequest, name: str) -> int | None:
-    return row_number(request.GET.get(name, ""))

@@ -11,8 +11,12 @@ from django.shortcuts import redirect
 from django.utils import timezone
 from django.views.decorators.http import require_GET
 
+from audits.change_search import paging
+from audits.change_search.entries import matching_entries
+from audits.change_search.system_rows import system_rows
 from audits.forms.changes import ChangeSearchForm, PeriodForm, RecordDaysForm
 from audits.models import IndexedChange, WatchPolicy
+from audits.sheet_history.verification import verdict_of
 from audits.trail import actors, backlog, display, evidence, indexing, registers, searching, unchecked, unusual
 from audits.trail.evidence import Evidence
 from audits.trail.readable_column import readable_column
@@ -20,7 +24,7 @@ from audits.trail.recorded import Recorded
 from audits.views.change_columns import COLUMNS
 from common import exporting
 from common.paging import ListPage
-from common.views import answer_form, download
+from common.views import answer_form, download, url_with
 from exchange import slow_requests
 from history import keyed_texts
 from history.links import Link
@@ -28,11 +32,13 @@ from history.stories import Chapter
 from history.verifying import Fault, check
 from web.lists import ListView
 
+_GO_WITH = {"who": ["actor"], "register": ["record"]}  # a link names both
+
 
 class ChangeListView(ListView):
-    """Every change of every register, newest first. It has a form of its own, and counts only so far."""
+    """The page shows what each person did, newest first. Its files have every row of the trail."""
 
-    template_name = "audits/change_list.html"
+    template_name = "audits/change_search/page.html"
     title = "変更履歴"
     caption = "変更履歴。新しい順。"
     exportable = False  # its files have other columns than its page
@@ -78,9 +84,20 @@ class ChangeListView(ListView):
     def get_conditions(self) -> list[tuple[str, str]]:
         return [*super().get_conditions()[:2], *(self.asked_for() or [("条件", "なし")])]
 
+    @property
+    def lists_rows(self) -> bool:
+        """The rows of one operation, and those of the system, are listed one by one."""
+        asked = self.form.cleaned_data if self.form.is_valid() else {}
+        return bool(asked.get("operation") or (asked.get("who") and None in asked["who"].names))
+
     def paginate(self, rows: Any) -> ListPage:
-        """In any order but its own it is counted and paged like other lists."""
-        return super().paginate(rows) if self.query.sorted_by else searching.page_of(self.request, rows)
+        """The page is always newest first; `?sort=` orders only the files."""
+        page = paging.page_of(
+            self.request.GET, paging.one_by_one(rows) if self.lists_rows else paging.by_operation(rows)
+        )
+        for operation in page.rows:
+            operation.prefer("{q} {field}".format_map(self.form.cleaned_data).split())
+        return page
 
     def get_frame(self, page: ListPage) -> dict[str, Any]:
         own = {"count": searching.count_in_words(page.total), "exports": exporting.menu(self.request)}
@@ -91,7 +108,7 @@ class ChangeListView(ListView):
             return {"title": "検索していません", "why": "検索条件を修正してください。"}
         why = searching.not_searched(self.form.cleaned_data, self.left)
         if self.query.conditions:
-            why += "暗号化された理由は、列の条件ではなく「検索条件」で検索してください。"
+            why += "暗号化された理由は、列の条件ではなく「詳細条件」で検索してください。"
         if self.left:
             return {"title": "該当する変更の有無は、まだ確認できません", "why": why}
         return {"title": "該当する変更はありません", "why": why, "url": "?", "action": "条件をすべて解除"}
@@ -100,11 +117,25 @@ class ChangeListView(ListView):
         return 422 if self.refusal or not self.form.is_valid() else 200
 
     def page_context(self, page: ListPage) -> dict[str, Any]:
-        who = self.form.is_valid() and self.form.cleaned_data["who"]
+        query = self.request.GET
+        asked = self.form.cleaned_data if self.form.is_valid() else {}
+        newest = max((operation.rows[-1].sequence for operation in page.rows), default=0)
         return {
-            "form": self.form, "left": self.left, "refusal": self.refusal, "query": self.request.GET.urlencode(),
-            "activity": searching.activity_of(self.listed) if who else [], "accounts": actors.choices(),
-        }  # fmt: skip
+            "form": self.form,
+            "chips": [
+                (words, url_with(query, **dict.fromkeys([name, *_GO_WITH.get(name, ()), "older", "newer"], "")))
+                for words, name in self.form.chips()
+            ],
+            "left": self.left,
+            "refusal": self.refusal,
+            "query": query.urlencode(),
+            "lists_rows": self.lists_rows,
+            "entries": matching_entries(asked["q"], self.user) if asked.get("q") else None,
+            "system": None if self.lists_rows or asked.get("who") else system_rows(query, self.listed),
+            "activity": searching.activity_of(self.listed) if asked.get("who") else [],
+            "accounts": actors.choices(),
+            "verdict": verdict_of(lambda check: newest <= check.links, self.today),
+        }
 
 
 @require_GET

@@ -117,6 +117,7 @@ class DutyAnswer(TrackedModel):
     """号の判断: whether a case falls under one head of the law, and why; both laws may apply."""
 
     SHOWN_AT_CREATION = ("reply", "reason")
+    BOOKKEEPING = ("answered_on", "suggested", "judged_items", "judged_additions")
 
     incident = models.ForeignKey(Incident, models.PROTECT, related_name="duty_answers", verbose_name="事故")
     head = models.CharField("号", max_length=16)

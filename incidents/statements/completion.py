@@ -179,7 +179,7 @@ def complete_statement(
     if choices:
         row.incident.refresh_from_db()
         store_choices(row, choices, actor)
-        take_sections(row, actor, "redraft_section", only=RESPONSE)  # a further line alone outdates no draft
+        take_sections(row, actor, "edit_statement", only=RESPONSE)  # a further line alone outdates no draft
     if events:
         edit_timeline(row.incident, lines=events, actor=actor, is_public=row.kind in FOR_OUTSIDE)
     return refresh_statement(row, on=on, actor=actor)

@@ -247,7 +247,7 @@ def refresh_statement(statement: Statement, *, on: date, actor: Actor) -> Statem
     """`refresh_dispatch`, also for a draft of an earlier release, which has no Dispatch. Raises NoLongerDraft."""
     row = _locked(statement, actor, "redraft_section")
     if not _dispatch(row).pk:
-        approvals.note_facts(row.PAPER_KIND, row, actor=actor, action="redraft_section")
+        approvals.note_facts(row.PAPER_KIND, row, actor=actor, action="refresh_dispatch")
     approvals.refresh_dispatch(_dispatch(row), on=on, actor=actor)
     return _locked(row, actor, "redraft_section")
 
@@ -265,8 +265,8 @@ def take_facts(statement: Statement, actor: Actor) -> None:
         if typed.value and fact.name in dispatch.made_from and not changes(dispatch.made_from, [typed], dispatch.key):
             setattr(row, fact.name, fact.value + stored.removeprefix(typed.value))
     row.check_lock(row.lock)  # whoever has the sheet open sees that it changed
-    row.store_as(actor, action="redraft_section")
-    take_sections(row, actor, "redraft_section")
+    row.store_as(actor, action="refresh_dispatch")
+    take_sections(row, actor, "refresh_dispatch")
 
 
 def take_sections(row: Statement, actor: Actor, action: str, only: str = "") -> None:

@@ -122,7 +122,7 @@ def test_a_user_name_finds_her_changes_and_a_name_of_nobody_says_so(people):
         TrainingKind(name=f"研修{number}", position=number).save_as(people[0], action="edit_reference", reason="試験")
     end_transaction()
     page = auditor.get(LIST, {"who": "shuno-tanto"})
-    assert (len(page.context["rows"]), "収納 花子（shuno-tanto）の操作" in page.text) == (5, True)
+    assert (len(page.context["rows"]), "収納 花子（shuno-tanto）の操作ごとの件数" in page.text) == (5, True)
     assert '<option value="koseki">新姓 和子（無効）</option>' in page.text
     nobody = auditor.get(LIST, {"who": "shuno-tant0"})
     assert (nobody.status_code, "該当する利用者はいません" in nobody.text) == (422, True)

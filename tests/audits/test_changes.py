@@ -12,7 +12,6 @@ from django.utils import timezone
 
 from audits.models import IndexedChange, WatchPolicy
 from audits.trail import codes, display, registers
-from bench.timing import statements
 from common.tables.reading import read_table
 from history.chain import tables
 from history.changes import UNREAD_FIELDS
@@ -22,6 +21,7 @@ from organization.models import Role
 from printing.layouts import read_seeds
 from printing.models import SheetLayout
 from printing.parts import PRINTED
+from tests.audits.change_search import listed
 from tests.councils.factories import TermFactory, meeting_of
 from tests.disclosures.factories import PERSON, received
 from tests.ending import end_transaction
@@ -51,8 +51,7 @@ def rename(department, name, actor=SYSTEM, *, reason="", when=None):
 
 
 def found(client, **asked):
-    """What the list shows of each change."""
-    return [(row.subject, row.changes) for row in client.get(LIST, asked).context["rows"]]
+    return [(row.subject, row.changes) for row in listed(client.get(LIST, asked))]
 
 
 @pytest.mark.both_engines
@@ -71,39 +70,14 @@ def test_a_change_is_found_by_each_thing_that_is_known_of_it(auditor):
     assert auditor.get(LIST, {"since": "R3.4.1", "until": "R3.3.1"}).status_code == 422
 
 
-@pytest.mark.both_engines
-def test_pages_follow_the_trail_back_and_forth_in_the_same_statements(auditor):
-    department = DepartmentFactory(name="第0課")
-    rename(department, "第1課")
-    auditor.get(LIST)
-    few = statements(lambda: auditor.get(LIST))
-    for number in range(2, 70):
-        department.name = f"第{number}課"
-        department.save_as(SYSTEM, action="edit_organization")
-    end_transaction()
-    auditor.get(LIST)
-    assert statements(lambda: auditor.get(LIST)) == few
-    first = auditor.get(LIST).context["list"]["pager"]
-    second = auditor.get(f"{LIST}{first.next}").context["list"]["pager"]
-    assert [row.sequence for row in second.rows[:1]] == [first.rows[-1].sequence - 1]
-    assert auditor.get(f"{LIST}{second.previous}").context["rows"] == first.rows
-    behind = auditor.get(LIST, {"older": first.rows[-1].sequence}).context["list"]["pager"]
-    assert (behind.rows, [label for label, _, is_current in second.numbers if is_current]) == (second.rows, ["2"])
-    assert auditor.get(f"{LIST}{behind.previous}").context["rows"] == first.rows
-
-
-def test_the_columns_sort_filter_and_count_for_the_page_and_its_files(auditor):
+def test_the_columns_sort_filter_and_count_for_the_files(auditor):
     for name in ("b課", "c課", "a課"):
         rename(DepartmentFactory(name=f"旧{name}"), name, reason="改称")
     asked = {"reason": "改称", "f.台帳": "organization", "sort": "-対象", "tally": "操作者"}
     page = auditor.get(LIST, asked)
-    subjects = [row.subject for row in page.context["rows"]]
-    assert ([one[-2:] for one in subjects], page.context["list"]["facets"]["tally"]["total"]) == (
-        ["c課", "b課", "a課"],
-        3,
-    )
+    assert (len(listed(page)), page.context["list"]["facets"]["tally"]["total"]) == (3, 3)
     found = auditor.get(LIST, asked | {"format": "json"}).json()
-    assert [row["対象"] for row in found["rows"]] == subjects
+    assert [row["対象"][-2:] for row in found["rows"]] == ["c課", "b課", "a課"]
     assert [one["text"] for one in found["conditions"][2:]] == ["改称", "台帳：組織・利用者"]
     assert auditor.get(LIST, {"since": "いつか", "format": "json"}).status_code == 400
     evidence = auditor.get(reverse("change_evidence"), {"f.日時.from": "いつか"})
@@ -133,7 +107,7 @@ def test_of_a_requester_nothing_is_told_but_that_something_was_written(auditor):
     case = received()
     end_transaction()
     page = auditor.get(LIST, {"register": "disclosures.requesteridentity"})
-    (row,) = page.context["rows"]
+    (row,) = listed(page)
     record = auditor.get(reverse("recorded_changes", args=[row.register, row.record]))
     assert ["氏名", "", "（暗号化した内容）"] in row.changes
     for shown in (page, record):
@@ -231,23 +205,12 @@ def test_the_filter_offers_registers_and_a_file_keeps_the_released_name_of_the_t
     WatchPolicy(night_from=22, night_to=6, mass_count=3).save_as(SYSTEM, action="edit_reference", reason="試験のため")
     end_transaction()
     page = auditor.get(LIST, {"register": "audits"})
-    assert [row.register_label for row in page.context["rows"]] == ["監査"]
+    assert [row.register_label for row in listed(page)] == ["監査"]
     assert [value for value, _ in page.context["form"].fields["register"].choices] == ["", *registers.REGISTERS]
     assert found(auditor, register="trainings") == []
     assert auditor.get(LIST, {"register": "no.table"}).status_code == 422
     (row,) = read_table("a.csv", auditor.get(LIST, {"register": "audits", "export": "csv-utf8"}).content).rows
     assert "ふだんと違う操作の基準" in row.cells
-
-
-def test_the_list_names_a_field_with_a_code_without_its_value():
-    changes = [["様式", "", "incident-table"], ["文言", "", "{'a': 1}"], ["件名", "旧", "新"]]
-    row = IndexedChange(register="incidents.incident", subject="incidents.incident", changes=changes)
-    assert (row.subject_label, row.summary, row.other_fields) == ("事故", changes[2:], ["様式", "文言"])
-
-
-def test_the_list_does_not_name_a_box_that_a_new_row_left_unticked():
-    changes = [*([label, "", "見本"] for label in "一二三四"), ["流会", "", "いいえ"], ["削除", "はい", "いいえ"]]
-    assert IndexedChange(changes=changes).other_fields == ["四", "削除"]
 
 
 def test_every_json_field_is_named_unless_it_holds_plain_words():

@@ -21,6 +21,7 @@ from history.links import Link
 from history.sealed import STAND_IN
 from history.writing import SYSTEM
 from organization.models import Role
+from tests.audits.change_search import listed
 from tests.disclosures import steps
 from tests.disclosures.dump import whole_database
 from tests.disclosures.factories import received
@@ -59,7 +60,7 @@ def test_the_reason_for_removing_an_original_is_read_until_the_erasure():
     end_transaction()
 
     def readable():
-        found = auditor.get(reverse("change_list"), {"reason": TRACE}).context["rows"]
+        found = listed(auditor.get(reverse("change_list"), {"reason": TRACE}))
         pages = [auditor.get(reverse("change_list"), asked).text for asked in ({}, {"export": "csv-utf8"})]
         assert keyed_texts.PREFIX not in "".join(pages)
         return [len(found) == 1, *(TRACE in page for page in (*pages, recorded(auditor, original)))]

@@ -109,7 +109,7 @@ def test_all_that_has_not_left_goes_with_it_and_the_trail_still_reads(office):
     assert list(verifying.verify()) == []
     auditor = signed_in(Role.AUDITOR)
     indexing.complete()
-    assert case.number in auditor.get(reverse("change_list"), WHY).text
+    assert case.number in auditor.get(reverse("change_list"), WHY | {"who": "システム"}).text
     assert IndexedChange.objects.filter(action="strike_out_request").count() > 8
     for register, pk in (("disclosurerequest", case.pk), ("letter", letter.pk)):
         assert "取消済" in auditor.get(reverse("recorded_changes", args=[f"disclosures.{register}", pk])).text

@@ -113,7 +113,7 @@ def test_an_adoption_appends_a_link_and_leaves_the_old_ones(stray_key, settings,
     assert [*verifying.verify(), *verifying.check(list(Link.objects.all())), *keys.warnings()] == []
     assert "環境変数なしで実行" in auditor.notices.get().text
     client.force_login(auditor)
-    assert "履歴の追認" in client.get(reverse("change_list")).content.decode()
+    assert "履歴の追認" in client.get(reverse("change_list"), {"who": "システム"}).content.decode()
     settings.HISTORY_PUBLIC_KEYS, settings.HISTORY_KEY = [signing.public_key()], stray_key
     assert keys.history_key_problem()
 

@@ -33,7 +33,6 @@ NOT_ASKED = {
     ("look_list", "目的"),  # encrypted
     ("dispatch_list", "文書番号"),  # encrypted for a 本人通知
     ("dispatch_list", "備考"),  # quotes those numbers
-    ("change_list", "変更の内容"),  # JSON; the list's own form searches it
     ("master_rows", "操作"),  # links
 }
 JUNK = ["x", "1", "-1", "9" * 30, "0001", "9999", "R99.99.99", "R4.4.1以降継続", "%", "'\"\\", "𠮷" * 300, "\0"]

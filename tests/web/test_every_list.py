@@ -61,7 +61,7 @@ HERE = {
 ELSEWHERE = {
     "tests/assessments/test_pages.py": {"assessed_work_list"},
     "tests/administration/test_layout_pages.py": {"layout_list"},
-    "tests/audits/test_changes.py": {"change_list"},
+    "tests/audits/test_change_search.py": {"change_list"},
     "tests/audits/test_rotation.py": {"rotation_list"},
     "tests/councils/test_lists.py": {"amendment_list", "followup_list", "meeting_list", "member_list"},
     "tests/councils/test_precedents.py": {"precedent_list"},

@@ -8,6 +8,7 @@ from django.db.models import Model
 from django.urls import reverse
 from django.utils import timezone
 
+from audits.sheet_history.action_kinds import ActionKind
 from audits.sheet_history.fields import Snapshot, TracedField, column, plain
 from audits.sheet_history.registers.base import Comment, Entry
 from audits.sheet_history.writes import Write, read_writes
@@ -57,7 +58,7 @@ class FiledEntry(Entry[Filed]):
             row = write.row
             if isinstance(row, CellComment) and row.state == CommentState.UNDER_REVIEW:
                 written[row.pk] = write
-            elif isinstance(row, CellComment) and write.action.startswith("return_"):
+            elif isinstance(row, CellComment) and write.kind is ActionKind.RETURN:
                 version = row.serializable_value(self.comment_column)
                 fields = self._filled_by(row.cell)
                 latest[row.pk] = Comment(version, row.cell, row.text, written.pop(row.pk, write), fields=fields)

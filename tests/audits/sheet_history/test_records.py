@@ -375,7 +375,9 @@ def test_a_day_without_a_version_and_a_day_that_is_none_are_named(ward):
 
 
 @pytest.mark.both_engines
-def test_the_chip_is_green_only_while_a_verification_covers_the_last_change(ward):
+def test_the_chip_is_green_only_while_a_verification_covers_the_last_change(ward, settings, tmp_path):
+    settings.HISTORY_ANCHOR = tmp_path / "anchor"
+
     def chip():
         end_transaction()
         (found,) = history_of(record, ward.auditor).root.xpath("//*[contains(@class, 'chip')][contains(., '検証')]")
@@ -398,5 +400,5 @@ def test_a_line_of_the_global_list_opens_its_step_on_the_sheet(ward):
     assert "履歴に異常があります" in unsigned.text
     end_transaction()
     indexing.complete()
-    (url,) = html.fromstring(client.get(reverse("change_list"), {"q": "甲"}).text).xpath("//tbody//th//a/@href")
+    (url,) = html.fromstring(client.get(reverse("change_list"), {"q": "甲"}).text).xpath("//tbody//td[3]/a/@href")
     assert HistoryPage(client, client.get(url).url).added == ["甲"]

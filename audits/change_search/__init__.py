@@ -1,0 +1,1 @@
+"""The page 変更履歴: what each person did, found in the index of the trail."""

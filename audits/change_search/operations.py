@@ -1,0 +1,156 @@
+"""One action of one person: the record that it was about, and what it changed."""
+
+from collections import defaultdict
+from collections.abc import Sequence
+from dataclasses import dataclass, replace
+from functools import cached_property
+
+from django.urls import reverse
+
+from audits.change_search.field_changes import STATE, FieldChange, net_changes
+from audits.models import IndexedChange
+from audits.trail import display, registers
+from common.text import name_key
+from file_register.models import PersonalFileVersion
+from history import actions
+from records.models import OutsourcingVersion, Proposal
+from records.sheets.kinds import KINDS
+from registry.models import ActivityVersion
+
+_PROPOSAL = Proposal._meta.label_lower
+_CONTRACT = OutsourcingVersion._meta.label_lower
+_SHEETS = {kind.model._meta.label_lower: kind.label for kind in KINDS.values()}
+_VERSIONS = {*_SHEETS, ActivityVersion._meta.label_lower, PersonalFileVersion._meta.label_lower}
+_SHOWN = 2
+
+
+@dataclass
+class _Record:
+    """The rows that an operation wrote about one record."""
+
+    rows: list[IndexedChange]
+
+    @property
+    def first(self) -> IndexedChange:
+        return self.rows[0]
+
+    @property
+    def main(self) -> IndexedChange:
+        return next((row for row in self.rows if not actions.is_accessory(row.action)), self.first)
+
+    @cached_property
+    def changes(self) -> list[FieldChange]:
+        return net_changes(self.rows)
+
+    @property
+    def has_moved(self) -> bool:
+        return not self.first.is_creation and any(change.label == STATE and change.before for change in self.changes)
+
+    def weight(self) -> tuple[bool, ...]:
+        """The heaviest record names the operation."""
+        return (
+            not actions.is_accessory(self.main.action),
+            self.has_moved and self.first.register == _PROPOSAL,
+            self.has_moved,
+            self.first.register in _VERSIONS,
+            bool(self.changes) and not self.first.is_creation,
+            bool(self.changes),
+        )
+
+
+class Operation:
+    """`rows` are oldest first. Of a very large operation they are only the first of `size`."""
+
+    def __init__(self, rows: Sequence[IndexedChange], size: int) -> None:
+        self.rows = rows
+        self.size = size
+        by_record = defaultdict(list)
+        for row in rows:
+            by_record[row.register, row.record].append(row)
+        self._records = sorted(map(_Record, by_record.values()), key=_Record.weight, reverse=True)
+        self.lead = self._records[0].main
+        self.title = display.subject(self.lead.register, self.lead.subject_label)
+        self._sought: Sequence[str] = ()
+
+    def prefer(self, words: Sequence[str]) -> None:
+        """Show first the changes with one of the words, unless it is by its title that the word found it."""
+        titles = name_key(self.title + self.lead.subject)
+        self._sought = [word for word in words if name_key(word) not in titles]
+
+    @property
+    def url(self) -> str:
+        """A proposal's step is shown in the history of its sheet."""
+        row = self.lead
+        if row.register == _PROPOSAL and self._sheets:
+            row = self._sheets[0].main
+        return reverse("recorded_changes", args=[row.register, row.record], query={"change": row.sequence})
+
+    @property
+    def section(self) -> str:
+        """Return the actor's 課, without its 部."""
+        return self.lead.actor_department.rpartition(" ")[2]
+
+    @property
+    def about(self) -> str:
+        if self.lead.register == _PROPOSAL and self._sheets and self.size == len(self.rows):
+            return f"案件と記録票{len(self._sheets)}枚"
+        return _SHEETS.get(self.lead.register) or registers.label_of(self.lead.register)
+
+    @property
+    def has_other_subjects(self) -> bool:
+        """Whether it wrote more than its title and `about` say."""
+        others = [record for record in self._records[1:] if record.changes]
+        if self.lead.register == _PROPOSAL:
+            others = [record for record in others if record.first.register not in _SHEETS]
+        return bool(others) or self.size > len(self.rows)
+
+    @property
+    def _sheets(self) -> list[_Record]:
+        """Without the version that an acceptance only cuts off."""
+        sheets = [record for record in self._records if record.first.register in _SHEETS]
+        return [record for record in sheets if record.has_moved] or sheets
+
+    @cached_property
+    def _changes(self) -> list[FieldChange]:
+        lead, *others = self._records
+        changes = dict.fromkeys(lead.changes)
+        for record in others:
+            owner = self._owner(record)
+            is_told = not lead.changes or (record.first.register in _VERSIONS and not record.first.is_creation)
+            told = [change for change in record.changes if is_told or change.mentions(self._sought)]
+            changes |= dict.fromkeys(replace(change, owner=owner) for change in told)
+        moved = [change for change in changes if change.label == STATE]
+        kept = [change for change in changes if change not in moved[1:]]
+        return sorted(kept, key=lambda change: (not change.mentions(self._sought), change.is_code))
+
+    def _owner(self, record: _Record) -> str:
+        """An acceptance also cuts off the version before."""
+        if record.has_moved:
+            return ""
+        taken = [(other.first.register, other.first.subject) for other in self._records if other.has_moved]
+        if (record.first.register, record.first.subject) in taken:
+            return "別の版"
+        return display.subject(record.first.register, record.first.subject_label)
+
+    @cached_property
+    def changes(self) -> list[FieldChange]:
+        return [change for change in self._changes[:_SHOWN] if not change.is_code]
+
+    @property
+    def other_labels(self) -> list[str]:
+        return [change.label for change in self._changes if change not in self.changes]
+
+    @property
+    def reason(self) -> str:
+        rows = (row for record in self._records for row in record.rows)
+        return next(filter(None, (actions.typed_reason(row.action, row.action_label, row.reason) for row in rows)), "")
+
+
+def with_titles(operations: list[Operation]) -> list[Operation]:
+    """The index names a contract by its activity, which may have several."""
+    contracts = [operation for operation in operations if operation.lead.register == _CONTRACT]
+    versions = OutsourcingVersion._base_manager.filter(pk__in={operation.lead.record for operation in contracts})
+    titles = dict(versions.values_list("pk", "subject"))
+    for operation in contracts:
+        operation.title = titles.get(operation.lead.record) or operation.title
+    return operations

@@ -1,0 +1,85 @@
+"""One page of operations. A page ends between two operations, however many rows each has."""
+
+from collections import defaultdict
+from collections.abc import Sequence
+from functools import partial
+from typing import NamedTuple
+
+from django.core.paginator import Paginator
+from django.db.models import Count, F, Min, Q, QuerySet
+from django.db.models.functions import Coalesce
+from django.http import QueryDict
+
+from audits.change_search.operations import Operation, with_titles
+from audits.models import IndexedChange
+from audits.models.changes import BY_PERSON
+from audits.trail import grouping
+from audits.trail.searching import COUNTED
+from common.paging import PER_PAGE, ListPage
+from common.text import row_number
+from common.views import url_with
+from history import keyed_texts
+
+_MOST_ROWS = 40  # of one operation; an import has thousands, which its link lists
+
+
+class _Group(NamedTuple):
+    key: int
+    size: int
+    first: int
+
+
+def by_operation(rows: QuerySet[IndexedChange]) -> QuerySet[IndexedChange]:
+    """Return the rows of persons, each with the `group` that it belongs to."""
+    key = Coalesce("operation", "sequence") if grouping.ungrouped().exists() else F("operation")
+    return rows.filter(BY_PERSON).annotate(group=key)
+
+
+def one_by_one(rows: QuerySet[IndexedChange]) -> QuerySet[IndexedChange]:
+    return rows.annotate(group=F("sequence"))
+
+
+def page_of(query: QueryDict, rows: QuerySet[IndexedChange]) -> ListPage:
+    """The counted pages have numbers. Any page is found by its key (`?older=`, `?newer=`), however far back."""
+    older, newer = (row_number(query.get(name, "")) for name in ("older", "newer"))
+    counted = _groups(rows, "-group", COUNTED + 1)
+    pages = Paginator(counted[:COUNTED], PER_PAGE)
+    number = pages.get_page(query.get("page")).number if older is None and newer is None else 0
+    if newer is not None:
+        groups = _groups(rows.filter(Q(group__gt=newer)), "group", PER_PAGE + 1)
+        has_newer, has_older = len(groups) > PER_PAGE, True
+        groups = groups[:PER_PAGE][::-1]
+    else:
+        groups = counted[(number - 1) * PER_PAGE :]
+        if not number:
+            groups = _groups(rows.filter(Q(group__lt=older)), "-group", PER_PAGE + 1)
+        has_newer, has_older = number != 1, len(groups) > PER_PAGE
+        groups = groups[:PER_PAGE]
+    url = partial(url_with, query, older="", newer="", page="")
+    previous = following = ""
+    if groups and has_newer:
+        previous = url(page=number - 1) if number else url(newer=groups[0].key)
+    if groups and has_older:
+        following = url(page=number + 1) if 0 < number < pages.num_pages else url(older=groups[-1].key)
+    labels = pages.get_elided_page_range(number or 1, on_each_side=2, on_ends=1)
+    numbers = [(str(label), url(page=label) if isinstance(label, int) else "", label == number) for label in labels]
+    return ListPage(_operations(rows, groups), len(counted), "", previous, following, numbers)
+
+
+def _groups(rows: QuerySet, order: str, most: int) -> list[_Group]:
+    groups = rows.values_list("group").annotate(size=Count("*"), first=Min("sequence")).order_by(order)
+    return [_Group(*group) for group in groups[:most]]
+
+
+def _operations(rows: QuerySet[IndexedChange], groups: Sequence[_Group]) -> list[Operation]:
+    wanted = Q(group__in=[group.key for group in groups if group.size <= _MOST_ROWS])
+    for group in groups:
+        if group.size > _MOST_ROWS:
+            wanted |= Q(sequence__range=(group.first, group.first + _MOST_ROWS), group=group.key)
+    found = sorted(rows.filter(wanted).defer("key", "fields").order_by(), key=lambda row: row.sequence)
+    keyed_texts.prefetch(found, "reason")
+    members = defaultdict(list)
+    for row in found:
+        members[vars(row)["group"]].append(row)
+    # The index may be rebuilt between the two queries.
+    return with_titles([Operation(members[group.key], group.size) for group in groups if members[group.key]])

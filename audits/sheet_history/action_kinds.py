@@ -1,0 +1,66 @@
+"""What each action is in the history of a sheet. A test requires every action of the registers to be named here."""
+
+from enum import Enum, auto
+
+
+class ActionKind(Enum):
+    DRAFTING = auto()  # on a draft it is told as 作成 or 編集
+    RETURN = auto()
+    APPROVAL = auto()
+    SELF_APPROVAL = auto()
+    ACCEPTANCE = auto()
+    CARRY = auto()  # it copies what was written on another version
+    UNDO = auto()  # it may bring an earlier text back, with its author
+    OTHER = auto()  # it is told by its own name
+
+
+_DECLARED = {
+    ActionKind.DRAFTING: """
+        add_record answer_activity answer_cell answer_comments answer_personal_file answer_questions copy_proposal
+        create_activity create_personal_file create_proposal edit_activity edit_cell_of_activity
+        edit_cell_of_personal_file edit_collecting_forms edit_end edit_personal_file edit_proposal edit_purpose_notice
+        edit_record find_procedures keep_templates revise_activity revise_personal_file revise_record
+    """,
+    ActionKind.RETURN: "return_activity return_personal_file return_proposal send_back_proposal",
+    ActionKind.APPROVAL: "approve_activity approve_personal_file approve_plan_change approve_proposal approve_renewal",
+    ActionKind.SELF_APPROVAL: "submit_proposal submit_renewal",
+    ActionKind.ACCEPTANCE: "accept_plan_change accept_proposal register_activity register_personal_file",
+    ActionKind.CARRY: "carry_change carry_correction",
+    ActionKind.UNDO: """
+        cancel_import cancel_moves cancel_reorganization undo_acceptance undo_activity_abolition
+        undo_activity_registration undo_activity_transfer undo_activity_withdrawal undo_completion
+        undo_consent_withdrawal undo_contract undo_decision undo_dismissal undo_ending_answer undo_entry_update
+        undo_file_abolition undo_file_registration undo_file_withdrawal undo_fulfilment undo_migration undo_outcome
+        undo_partner_rename undo_partner_succession undo_plan_change undo_provider_answer undo_record_removal
+        undo_renewal undo_withdrawal
+    """,
+    ActionKind.OTHER: """
+        abolish_activity abolish_personal_file add_supervision answer_check answer_ending answer_inquiry answer_survey
+        ask_again ask_inquiry attach_activity_scan attach_clauses attach_file_scan attach_policies
+        attach_supervision_file autosave_paper autosave_record call_off_end call_off_late call_off_start
+        cancel_paper_request close_inquiry close_survey comment_on_proposal complete_activity_transfer complete_record
+        confirm_data_categories confirm_provision correct_activity correct_activity_abolition correct_activity_day
+        correct_collecting_forms correct_entry_days correct_file_abolition correct_file_count correct_file_day
+        correct_file_entry correct_paper correct_personal_file correct_record correct_supervision count_personal_file
+        create_paper create_partner decide_proposal discard_buffer discard_paper_buffer dismiss_misfit drop_orphan
+        edit_attachment edit_checklist edit_paper edit_partner end_activity_records end_record explain_late_filing
+        follow_move fulfil_conditions keep_paper lapse_approval lapse_plan_change link_activity link_file_activity
+        migrate_record move_day move_day_late move_survey_due number_activity number_proposal object_to_provision
+        open_survey own_attachment publish_file_entry publish_migrated_files record_contract refresh_record
+        refresh_survey register_dispatch reject_proposal remind_survey remove_activity_scan remove_clauses
+        remove_file_entry remove_file_scan remove_paper remove_record remove_supervision_file rename_file_section
+        renew_contracts reopen_inquiry reopen_proposal reopen_survey reply_on_activity reply_on_personal_file
+        report_instead report_proposal request_activity_abolition request_approval request_file_abolition request_paper
+        request_renewal return_renewal return_survey review_activity review_personal_file review_proposal
+        schedule_proposal start_registration strike_duplicate strike_out_partner submit_activity submit_papers
+        submit_personal_file submit_plan_change submit_survey succeed_partner supplement_paper take_back_answer
+        transfer_activity unschedule_proposal update_entries withdraw_activity withdraw_consent withdraw_personal_file
+        withdraw_plan_change withdraw_proposal withdraw_renewal
+    """,
+}
+KIND_BY_ACTION = {action: kind for kind, actions in _DECLARED.items() for action in actions.split()}
+
+
+def kind_of_action(action: str) -> ActionKind:
+    """An action of another subject, such as an import or a reorganization, keeps its own name."""
+    return KIND_BY_ACTION.get(action, ActionKind.OTHER)

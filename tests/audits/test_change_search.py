@@ -1,0 +1,208 @@
+"""One row of 変更履歴 is one action of one person, in the office's words."""
+
+from uuid import uuid4
+
+import pytest
+from django.urls import reverse
+from django.utils import timezone
+from lxml import html
+
+from audits.change_search import paging
+from audits.change_search.field_changes import net_changes
+from audits.models import IndexedChange, TrainingKind
+from audits.services.trail_checks import check_trail
+from audits.sheet_history.action_kinds import KIND_BY_ACTION
+from audits.trail import backlog, grouping, indexing
+from bench.timing import statements
+from history import actions
+from history.writing import SYSTEM, request_id
+from organization.models import Role
+from organization.permissions import PARTS, RULES
+from organization.permissions.grants import READS
+from organization.row_history import readable_entries
+from records.proposals.services import drafting, settling, steps
+from records.sheets.kinds import LINKAGE, OUTSOURCING
+from records.states import Route
+from tests.audits.change_search import listed
+from tests.ending import end_transaction
+from tests.incidents.pages import signed_in
+from tests.organization.factories import person
+from tests.records import factories as made
+from tests.records.test_filings import CATEGORIES
+from tests.records.test_one_change import change, running
+from tests.seeds import seed_layouts
+from tests.visiting import words_of
+
+pytestmark = pytest.mark.django_db
+LIST = reverse("change_list")
+
+
+@pytest.fixture
+def auditor():
+    return signed_in(Role.AUDITOR)
+
+
+def in_request():
+    return request_id(uuid4().hex)
+
+
+def save_courses(actor, count, name="研修"):
+    for number in range(count):
+        TrainingKind(name=f"{name}{uuid4().hex}", position=number).save_as(
+            actor, action="edit_reference", reason="試験"
+        )
+
+
+def page_of(auditor, **asked):
+    end_transaction()
+    indexing.complete()
+    return html.fromstring(auditor.get(LIST, asked).text)
+
+
+def cells(page):
+    return [
+        [words_of(cell) for cell in row[2:]]
+        for row in page.xpath("//section[@aria-labelledby='h-operations']//tbody/tr")
+    ]
+
+
+def test_a_step_of_a_proposal_is_one_row_however_many_saves_it_takes(auditor):
+    proposal = made.draft(LINKAGE, **made.UNDER_THE_ACT.get(LINKAGE.code, {}))
+    made.add_sheet(proposal, LINKAGE, activity_name="国民健康保険に関する業務")
+    office = person(Role.OFFICE)
+    with in_request():
+        steps.request_approval(proposal, actor=person(Role.CLERK, proposal.department))
+    steps.approve_proposal(proposal, actor=SYSTEM)
+    with in_request():
+        routes = dict.fromkeys(proposal.records(), Route.NOTIFICATION)
+        settling.accept_proposal(proposal, actor=office, routes=routes)
+    accepted, asked = cells(page_of(auditor))
+    assert asked == ["収納課の案件 案件と記録票2枚", "承認依頼", "状態 下書き → 課長承認待ち"]
+    assert (accepted[1], accepted[2].startswith("状態 提出済 → 届出済")) == ("受理", True)
+    sheet = proposal.records()[0]
+    (entry,) = [entry for entry in readable_entries(office, sheet) if entry.action == "accept_proposal"]
+    assert [(change.before, change.after) for change in entry.changes if change.label == "状態"] == [
+        ("提出済", "届出済")
+    ]
+
+
+def test_a_search_shows_the_entry_and_the_words_that_a_change_added(auditor):
+    seed_layouts(SYSTEM)
+    items = "、".join(f"項目{letter}" for letter in "あいうえおかきくけこさしすせそたちつてと")
+    record = running(subject="健康診査の受診勧奨委託", items=items)
+    change(record, "items", items=items + "、メールアドレス", **CATEGORIES)
+    page = page_of(auditor, q="受診勧奨", since="R5.4.1")
+    ((about, _, changed),) = cells(page)
+    assert (about.startswith("健康診査の受診勧奨委託 外部委託記録票"), "項目あ" in changed) == (True, False)
+    assert (page.xpath("//td//ins/text()"), "見直しのため" in changed) == (["メールアドレス"], True)
+    (entry,) = page.xpath("//section[@aria-labelledby='h-entries']//li/a")
+    assert entry.xpath("mark/text()") == ["受診勧奨"]
+    assert auditor.get(entry.get("href"))["Location"] == reverse("record_history", args=[OUTSOURCING, record.pk])
+    (chip,) = page.xpath("//a[@class='fchip']")
+    assert (words_of(chip).startswith("令和5年4月1日以後"), "since" in chip.get("href")) == (True, False)
+    assert not page_of(auditor).xpath("//*[@id='h-entries']")
+
+
+def test_a_choice_and_the_sentence_printed_from_it_are_one_change(auditor):
+    record = made.the_record(made.draft(OUTSOURCING))
+    with in_request():
+        drafting.edit_record(
+            record,
+            values={"media": "紙"},
+            answers={"terms": ["clauses"]},
+            lock=record.lock,
+            actor=person(Role.CLERK, record.owner),
+        )
+    ((_, _, changed),) = cells(page_of(auditor))
+    assert ("記録媒体" in changed, "回答" in changed, "ほか" in changed) == (True, False, False)
+
+
+def test_a_code_and_a_box_that_a_new_row_left_unticked_are_not_shown():
+    changes = [["様式", "", "incident-table"], ["流会", "", "いいえ"], ["削除", "はい", "いいえ"]]
+    found = net_changes([IndexedChange(register="incidents.incident", changes=changes)])
+    assert [(change.label, change.is_code) for change in found] == [("様式", True), ("削除", False)]
+
+
+@pytest.mark.both_engines
+@pytest.mark.parametrize("is_upgraded", [False, True])
+def test_the_pages_and_the_fold_hold_exactly_the_exported_rows(auditor, monkeypatch, is_upgraded):
+    monkeypatch.setattr(paging, "PER_PAGE", 3)
+    monkeypatch.setattr(paging, "COUNTED", 6)
+    monkeypatch.setattr(paging, "_MOST_ROWS", 4)
+    monkeypatch.setattr(indexing, "AT_ONCE", 4)
+    monkeypatch.setattr(grouping, "_AT_ONCE", 5)
+    clerk = person(Role.CLERK)
+    long_request = uuid4().hex
+    for size in (2, 6, 1, 3, 2, 2, 1):
+        with in_request():
+            save_courses(clerk, size)
+            save_courses(SYSTEM, 1)
+        with request_id(long_request):
+            save_courses(clerk, 1)
+        end_transaction()
+    save_courses(clerk, 2)  # without a request, each is by itself
+    page_of(auditor)
+    asked = {"register": "trainings"}
+    if is_upgraded:
+        IndexedChange.objects.update(request_id=None, operation=None, is_creation=None)
+        assert {operation.size for operation in auditor.get(LIST, asked).context["rows"]} == {1}
+        while backlog.keep_grouping():
+            continue
+
+    def walk(query):
+        pagers = [auditor.get(LIST + query).context["list"]["pager"]]
+        while pagers[-1].next:
+            pagers.append(auditor.get(LIST + pagers[-1].next).context["list"]["pager"])
+        return pagers
+
+    def rows_behind(query):
+        return [row.sequence for pager in walk(query) for operation in pager.rows for row in operation.rows]
+
+    pagers = walk("?register=trainings")
+    operations = [operation for pager in pagers for operation in pager.rows]
+    assert [operation.size for operation in operations] == [1, 1, 1, 2, 2, 3, 1, 6, 7, 2]
+    assert [operation.has_other_subjects for operation in operations] == [
+        operation.size > 1 for operation in operations
+    ]
+    shown = rows_behind(auditor.get(LIST, asked).context["system"].url)
+    for operation in operations:
+        shown += rows_behind(f"?operation={operation.lead.operation}")
+    exported = auditor.get(LIST, asked | {"format": "json"}).json()["rows"]
+    assert sorted(shown) == sorted(int(row["番号"]) for row in exported)
+    back = auditor.get(LIST + pagers[-1].previous).context["rows"]
+    assert [operation.lead for operation in back] == [operation.lead for operation in pagers[-2].rows]
+
+
+def test_more_operations_take_no_more_statements(auditor):
+    clerk = person(Role.CLERK)
+
+    def cost(count):
+        for _ in range(count):
+            with in_request():
+                save_courses(clerk, 2)
+        page_of(auditor, q="研修")
+        return statements(lambda: auditor.get(LIST, {"q": "研修"}))
+
+    assert cost(1) == cost(20)
+
+
+def test_the_chip_is_green_only_if_the_newest_row_shown_was_verified(auditor, settings, tmp_path):
+    settings.HISTORY_ANCHOR = tmp_path / "anchor"
+    clerk = person(Role.CLERK)
+    save_courses(clerk, 1, "前の研修")
+    end_transaction()
+    check_trail(in_full=True, actor=SYSTEM, begun_at=timezone.now())
+    save_courses(clerk, 1, "後の研修")
+    end_transaction()
+    assert [auditor.get(LIST, {"q": word}).context["verdict"].tone for word in ("前の", "後の")] == ["ok", ""]
+    assert len(listed(auditor.get(LIST, {"q": "の研修"}))) == 2
+
+
+def test_every_action_of_the_registers_says_what_it_is_in_a_sheets_history():
+    rules = PARTS["registry"] | PARTS["file_register"] | PARTS["records"]
+    writing = {
+        name for name, rule in rules.items() if rule.only is not READS and (rule.only or rule.reverse or rule.final)
+    }
+    without_rule = actions._ACTIONS.keys() - RULES.keys()
+    assert (writing | without_rule) - KIND_BY_ACTION.keys() == set()
+    assert KIND_BY_ACTION.keys() <= actions._ACTIONS.keys()

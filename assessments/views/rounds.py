@@ -29,6 +29,7 @@ from common.municipality import localize
 from common.wareki import format_date
 from files.gate.queries import flagged
 from files.gate.services import inspect_file
+from files.kinds import FileType
 from history.errors import DomainError
 from web.forms import ReasonForm
 
@@ -126,7 +127,8 @@ class PublicationView(AssessmentFormView):
         super().prepare()
 
     def page_context(self, form: Any) -> dict[str, Any]:
-        return {"flagged_files": flagged(self.files)}
+        workbooks = [stored for stored in self.files if stored.type == FileType.XLSX]
+        return {"flagged_files": flagged(self.files), "workbooks": workbooks}
 
 
 class PublishAssessmentView(PublicationView):

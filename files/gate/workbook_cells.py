@@ -12,8 +12,9 @@ from common.tables.excel_layout import ON
 from common.tables.limits import LAST_COLUMN, LAST_ROW
 from files.gate.workbook_colours import is_black, local_name, look_alike
 from files.gate.workbook_findings import WorkbookFindings
-from files.gate.workbook_formats import ValueKind, rendering
+from files.gate.workbook_formats import ValueKind, hides_date, rendering
 from files.gate.workbook_styles import CellStyle, Paint, Styles
+from files.gate.workbook_views import SheetViews
 
 _LOWEST_ROW = 5  # points
 _NARROWEST_COLUMN = 0.75  # digits
@@ -71,11 +72,15 @@ class SheetCells:
         self._black_ranges: list[str] = []
         self._widths = [9.0] * (LAST_COLUMN + 1)
         self._default_height = 15.0
+        self._heights: dict[int, float] = {}
+        self._views = SheetViews()
         self._row = 0
 
     def note(self, element: Element) -> None:
         """Take a row, or a child of the sheet's root."""
         match local_name(element):
+            case "sheetViews":
+                self._views.note(element)
             case "sheetFormatPr":
                 self._default_height = float(element.get("defaultRowHeight", self._default_height))
                 self._widths = [float(element.get("defaultColWidth", 9))] * (LAST_COLUMN + 1)
@@ -114,6 +119,14 @@ class SheetCells:
             self._add_unjudged("黒く塗ったセルにはみ出す文字", position)
         for position in sorted(self._cramped):
             self._add_unjudged("高さまたは幅が極端に足りないセル", position)
+        self._judge_reach(filled)
+
+    def _judge_reach(self, filled: list[Position]) -> None:
+        rows = self._views.lost_rows(lambda row: self._heights.get(row, self._default_height))
+        columns = self._views.lost_columns(self._widths.__getitem__)
+        for row, column in filled:
+            if any(row in span for span in rows) or any(column in span for span in columns):
+                self._add_unjudged("ウィンドウ枠の固定で表示できないセル", (row, column))
 
     def _is_squeezed(self, position: Position) -> bool:
         """A column that is dragged nearly shut is not stored as hidden."""
@@ -123,7 +136,8 @@ class SheetCells:
 
     def _note_row(self, row: Element) -> None:
         self._row = int(row.get("r", self._row + 1))
-        is_hidden = row.get("hidden") in ON or float(row.get("ht", self._default_height)) < _LOWEST_ROW
+        self._heights[self._row] = 0 if row.get("hidden") in ON else float(row.get("ht", self._default_height))
+        is_hidden = self._heights[self._row] < _LOWEST_ROW
         position = (self._row, 0)
         unconfined = None
         for cell in row.iterfind("{*}c"):
@@ -184,6 +198,8 @@ class SheetCells:
             self._add("表示形式で隠した値があります", position)
         elif not formatted.is_plain:
             self._add_unjudged("特殊な表示形式のセル", position)
+        elif kind is ValueKind.POSITIVE and hides_date(style.number_format, value.text):
+            self._add_unjudged("日付の月または日を表示しないセル", position)
         elif not style.ground.is_plain:
             self._add_unjudged("網掛けまたはグラデーションのセル", position)
         elif not all(font.is_plain for font in fonts):

@@ -12,6 +12,14 @@ _VALUE = re.compile(r"general|g/標準|[0#?@ymdhsgera]|\[(h+|m+|s+)\]")
 _CONDITION = re.compile(r"\[[<>=]+-?[\d.]+\]")
 # Words and signs beside the value, spacing, thousands or millions, a currency or locale, and kinds of numerals.
 _ORNAMENT = re.compile(r'".*"|[\\_].|\* |,,?|[^a-z]|am/pm|a/p|\[\$.*\]|\[(dbnum|natnum)\d+\]', re.DOTALL)
+_DATE_CODE = re.compile(r"([ymdhsgera])\1*")
+_MINUTES = re.compile(r"h *mm?(?!m)|(?<!m)mm? *s")
+_DURATION = re.compile(r"\d{1,3}(\.\d+)?([eE]-\d+)?|=")  # days: a larger number under a time's format is a date
+# Of the built-in formats only these leave out a part of a date. They are numbered as in Japanese Excel.
+BUILT_IN = {
+    **dict.fromkeys(("17", "34", "52", "55"), "yyyy/m"),
+    **dict.fromkeys(("18", "19", "20", "21", "32", "33", "45", "47"), "h:mm"),
+}
 _MASK = re.compile("[●○〇■□◆█×＊]|[*x]{2}")
 _INKS: dict[str, Colour] = {"[black]": BLACK, "[red]": (255, 0, 0), "[赤]": (255, 0, 0), "[blue]": (0, 0, 255)}
 
@@ -48,6 +56,30 @@ def rendering(code: str, kind: ValueKind) -> Rendering:
         words=words_in("".join(pieces)),
         ink=next((_INKS[piece] for piece in pieces if piece in _INKS), None),
     )
+
+
+def hides_date(code: str, stored: str) -> bool:
+    """Say whether the format shows the `stored` number as a date or time, and leaves out its month or its day."""
+    is_duration = _DURATION.fullmatch(stored) is not None
+    return _hides_date(code, is_duration)
+
+
+@lru_cache(maxsize=1024)
+def _hides_date(code: str, is_duration: bool) -> bool:
+    for section in _sections_for(code, ValueKind.POSITIVE):
+        # A digit shows the number itself, and a duration in brackets all its days.
+        if any(_VALUE.fullmatch(piece) and not _DATE_CODE.fullmatch(piece) for piece in section if piece not in "0@"):
+            continue
+        letters = "".join(piece if _DATE_CODE.fullmatch(piece) else " " for piece in section)
+        if "0" in section and "s" not in letters:
+            continue
+        codes = [match[0] for match in _DATE_CODE.finditer(_MINUTES.sub("h", letters))]
+        is_time = all(part[0] in "hs" for part in codes)
+        if not codes or (is_time and is_duration):
+            continue
+        if {"m", "mm", "mmm", "mmmm"}.isdisjoint(codes) or {"d", "dd"}.isdisjoint(codes):
+            return True
+    return False
 
 
 def words_in(code: str) -> str:

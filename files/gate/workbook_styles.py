@@ -5,6 +5,7 @@ from xml.etree.ElementTree import Element
 
 from common.tables.excel_layout import ON
 from files.gate.workbook_colours import BLACK, WHITE, Colour, Palette, average, is_black, mixed
+from files.gate.workbook_formats import BUILT_IN
 
 _SMALLEST_FONT = 4  # points
 _PICTURE_FONTS = ("wingdings", "webdings", "symbol", "marlett")
@@ -38,12 +39,13 @@ class Styles:
         self._palette = palette
         fonts = [self.font(font) for font in styles.iterfind("{*}fonts/*")]
         grounds = [self._ground(fill) for fill in styles.iterfind("{*}fills/*")]
-        codes = {code.get("numFmtId"): code.get("formatCode", "") for code in styles.iterfind("{*}numFmts/*")}
+        own = {code.get("numFmtId", ""): code.get("formatCode", "") for code in styles.iterfind("{*}numFmts/*")}
+        codes = BUILT_IN | own
         self.cells = [
             CellStyle(
                 fonts[int(style.get("fontId", 0))],
                 grounds[int(style.get("fillId", 0))],
-                codes.get(style.get("numFmtId"), "General"),  # every built-in format shows its value
+                codes.get(style.get("numFmtId", "0"), "General"),
                 any(child.get(name) in ON for child in style for name in ("wrapText", "shrinkToFit")),
             )
             for style in styles.iterfind("{*}cellXfs/*")

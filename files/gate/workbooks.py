@@ -17,6 +17,7 @@ from files.gate.workbook_findings import WorkbookFindings
 from files.gate.workbook_markup import Markup
 from files.gate.workbook_shapes import has_black
 from files.gate.workbook_styles import Styles
+from files.gate.workbook_views import hides_controls
 
 _DRAWINGS = ("drawing", "vmlDrawing", "chartUserShapes", "diagramDrawing")
 _VML_DEFINITIONS = ("shapelayout", "shapetype")
@@ -84,7 +85,10 @@ class _Examination:
         elif kind in ("worksheet", "sharedStrings"):
             self._findings.add_unjudged(_UNKNOWN_PART)  # the workbook does not show this one
         elif kind in vocabulary.ELEMENTS:
-            self._markup.check(self._package.tree(part), kind, place)
+            root = self._package.tree(part)
+            self._markup.check(root, kind, place)
+            if kind == "officeDocument" and hides_controls(root):
+                self._findings.add_unjudged("ウィンドウ、シート見出しまたはスクロールバーを隠す設定")
         elif kind not in vocabulary.SETTINGS:
             self._report_part(part)
 

@@ -38,6 +38,7 @@ from tests.assessments.factories import TODAY, published, started, submitted, wo
 from tests.councils import letters as council_letters
 from tests.councils.sittings import sitting, told
 from tests.files.conftest import pdf
+from tests.files.gate.test_workbooks import workbook
 from tests.files.gate.uploads import BOX, SECRET, annotation, look_alike, outside, page_with, pictures, unpacked
 from tests.home.dashboards import tasks
 from tests.organization.factories import DepartmentFactory, person
@@ -258,3 +259,14 @@ def test_a_copy_has_the_readers_and_the_life_of_its_uploads(office):
         copy.refresh_from_db()
     assert copy.discarded_at
     assert gate.outgoing_content(store("b.pdf", content, actor=SYSTEM, purpose=SHEET)).startswith(b"%PDF")
+
+
+def test_a_workbook_without_a_finding_is_shown_with_what_goes_out(office):
+    row, sheet = assessment_with("評価書.xlsx", workbook())
+    urls = [
+        row.work.get_absolute_url(),
+        reverse("show_assessment", args=[row.work_id, row.pk]),
+        reverse("file_findings", args=[sheet.file_id]),
+    ]
+    client = Visitor(office).client
+    assert [client.get(url).text.count("各セルの値がそのまま公表されます") for url in urls] == [1, 1, 1]

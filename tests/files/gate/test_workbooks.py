@@ -110,6 +110,8 @@ def test_what_hides_nothing_is_no_finding():
         ("thick-line", "黒い図形または太い黒線があります（B3）", False),
         ("arrow-below-a-cell", "図形または画像があり、判定できません（B3）", True),
         ("masking-format", "特殊な表示形式のセルがあり、判定できません（B3）", True),
+        ("above-frozen-pane", "ウィンドウ枠の固定で表示できないセルがあり、判定できません（A2）", True),
+        ("birthday-as-year", "日付の月または日を表示しないセルがあり、判定できません（B21）", True),
         ("name-in-a-filter", "フィルターの条件があり、判定できません", True),
     ],
 )
@@ -223,6 +225,11 @@ def test_ordinary_number_formats_pass():
         r"[<=999]000;[<=9999]000\-00;000\-0000",
         '[DBNum3]0"か所"',
         "[h]:mm",
+        "m/d",
+        "yyyy/m/d h:mm",
+        "d-mmm-yy",
+        "#,##0,",
+        "0.0%",
         "0.0E+00",
     ):
         assert found(formatted(code, [45000, -1, 0, "なし"])) == [], code
@@ -240,6 +247,27 @@ def test_other_number_formats_cannot_be_judged():
     ):
         (finding,) = found(formatted(code, [value]))
         assert "判定できません" in finding, code
+
+
+def test_a_format_that_hides_the_month_or_day_of_a_date_cannot_be_judged():
+    for code in ("yyyy", 'ggge"年"m"月"', "mmm-yy", 'd"日"', "aaa", "yyyy/m dddd", "yyyy d h:mm", "h:mm", "mm:ss.0"):
+        (finding,) = found(formatted(code, [22485.5]))
+        assert "日付の月または日" in finding, code
+    assert found(formatted("h:mm", [0.5, 1.25, "未定"])) == []
+
+
+def frozen(corner, first="A1"):
+    def change(sheet):
+        sheet["C70"] = "山田"
+        sheet.freeze_panes = corner
+        sheet.sheet_view.topLeftCell = first
+
+    return change
+
+
+def without_tabs(sheet):
+    sheet.parent.create_sheet("作業用")
+    sheet.parent.views[0].showSheetTabs = False
 
 
 def validation(**settings):
@@ -267,6 +295,9 @@ def run_under_black(sheet):
         (cell("font", Font(name="Wingdings")), "記号のフォント"),
         (cell("fill", PatternFill("darkGrid", fgColor="000000", bgColor="FFFFFF")), "網掛け"),
         (run_under_black, "はみ出す"),
+        (frozen("B1", first="B1"), "固定で表示できないセルがあり、判定できません（A1、A2）"),
+        (frozen("A60"), "固定で表示できないセルがあり、判定できません（C70）"),
+        (without_tabs, "シート見出し"),
     ],
 )
 def test_where_a_name_may_survive_a_person_decides(change, subject):
@@ -301,7 +332,7 @@ def test_what_an_office_ordinarily_sets_is_no_finding():
     def change(sheet):
         sheet.print_area = "A1:B9"
         sheet.print_title_rows = "1:1"
-        sheet.freeze_panes = "A2"
+        frozen("A2", first="B1")(sheet)  # the columns still scroll
         sheet.oddFooter.center.text = "評価書 &P / &N ページ"
         sheet.add_table(Table(displayName="テーブル1", ref="A1:B2"))
         sheet["A1"].hyperlink = "https://www.example.jp/privacy"

@@ -33,6 +33,8 @@ _BLACK = 48  # of 255
 _FLAT = 12  # of 255: the noise of a blanked place
 _INK = 48  # of 255: more than the noise of paper
 _PAPER = 200  # of 255
+_RULE_ENDS = 4  # dots
+_UNRULED = 0.6  # of a hidden part: closer lines are a hatching or a code
 _MOST_LAYERS = 12
 _COARSEST = 0.45  # dots a point
 # How much two marks must overlap to be drawn apart.
@@ -267,10 +269,26 @@ class Visibility:
         if not is_mixed and spread(stored[0], narrowed(area, 2)) < _FLAT and below(stored[0], _BLACK).getbbox() is None:
             return True
         shown = self.page.crop(place)
-        return any(
-            spread(part, inner) >= _FLAT and ImageChops.darker(differing(part, shown, _FLAT), inner).getbbox()
-            for part in (one.crop(place) for one in stored)
-        )
+        for picture in stored:
+            part = picture.crop(place)
+            rest = _beside_rules(picture, place, inner)
+            if spread(part, rest) >= _FLAT and ImageChops.darker(differing(part, shown, _FLAT), rest).getbbox():
+                return True
+        return False
+
+
+def _beside_rules(picture: Image.Image, place: rasters.Place, hidden: Image.Image) -> Image.Image:
+    """Leave out a few thin rules that come out on both sides, as a table's do in a call-out's flattened shadow."""
+    left, top, right, bottom = place
+    rest = hidden
+    for wider, size in (
+        ((left - _RULE_ENDS, top, right + _RULE_ENDS, bottom), (1, hidden.height)),
+        ((left, top - _RULE_ENDS, right, bottom + _RULE_ENDS), (hidden.width, 1)),
+    ):
+        ink = below(picture.crop(wider), _PAPER).resize(size, Image.Resampling.BOX)
+        lines = rasters.at_least(ink, 255).resize(hidden.size, Image.Resampling.NEAREST)
+        rest = ImageChops.subtract(rest, widened(ImageChops.subtract(lines, solid(lines, 2)), 1))
+    return rest if count(rest) >= _UNRULED * count(hidden) else hidden
 
 
 def _apart(strokes: Image.Image, unchanged: Image.Image) -> Image.Image | None:

@@ -5,7 +5,7 @@ from io import BytesIO
 import pikepdf
 import pytest
 from pikepdf import Dictionary, Name
-from PIL import Image, ImageChops, ImageFilter
+from PIL import Image, ImageChops, ImageDraw, ImageFilter, ImageFont
 
 from files.redaction.findings import Hidden
 from printing.uploads.pages import as_shown
@@ -16,7 +16,7 @@ from tests.files.hiding import BOX, NAME, ON_PLACE, ON_SHEET, PLACE, SCAN, outli
 from tests.files.test_redaction import changed, kinds
 from tests.files.test_redaction_hiding import assert_clean, assert_found
 
-GIVEN = ["bold-heading", "pale-chart", "left-over-stream", "ringed-number"]
+GIVEN = ["bold-heading", "pale-chart", "left-over-stream", "ringed-number", "call-out-shadow"]
 UNDER_CHART = b"BT /F1 10 Tf 170 540 Td <00050010> Tj ET 1 1 0.8 rg 248"
 # The file, an operator of it, its replacement, and the finding.
 TWINS = {
@@ -25,6 +25,7 @@ TWINS = {
     "text under a slice": ("pale-chart", b"1 1 0.8 rg 248", b"0 g " + UNDER_CHART, Hidden.UNDER_FILL),
     "pale outlines": ("pale-chart", b"1 1 0 rg", f"1 1 0.8 rg {outlined()} 1 1 0 rg".encode(), Hidden.DRAWING),
     "filled ring": ("ringed-number", b"h S", b"h B", Hidden.UNDER_FILL),
+    "text under a call-out": ("call-out-shadow", b"70 770 Td", b"406 617 Td", Hidden.UNDER_IMAGE),
     "words only in the stream": ("left-over-stream", b"<000f0018", b"<", Hidden.UNDRAWN),
 }
 
@@ -130,6 +131,28 @@ def test_a_shadow_that_says_more_than_the_page_is_found():
         "words removed and boxed": (f"{SHADOW} {BOX}", shadow_of(NAME)),
         "words cut out of a box": (SHADOWED_CARD, shadow_of(f"{CARD} 1 g {NAME}")),
         "a scan with soft edges": (SHADOWED_CARD, shadow_of(CARD, colours=hiding.scan())),
+    }
+    assert_found({name: (case, Hidden.IMAGE) for name, case in cases.items()})
+
+
+def test_a_box_may_cover_the_rules_of_a_picture_and_nothing_between_them():
+    def ruled(rows, name="", ends=(0, 880)):
+        picture = Image.new("L", (880, 360), 255)
+        pen = ImageDraw.Draw(picture)
+        pen.text((120, 190), name, 20, ImageFont.load_default(24), "ls")
+        for row in rows:
+            pen.line([(end, row) for end in ends], 0, 4)
+
+        def change(made, page):
+            page.Resources = Dictionary(XObject=Dictionary(Ruled=hiding.image(made, picture)))
+
+        return f"q {ON_SHEET} /Ruled Do Q {BOX}", change
+
+    assert_clean({"a rule": ruled([182])})
+    cases = {
+        "a name on a rule": ruled([182], "Li"),
+        "a line that ends under the box": ruled([182], ends=(0, 400)),
+        "a code": ruled([144, 156, 172, 184, 204, 216]),
     }
     assert_found({name: (case, Hidden.IMAGE) for name, case in cases.items()})
 

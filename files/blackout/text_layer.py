@@ -44,7 +44,7 @@ class _InkFont(Font):
         glyph = super()._glyph(code)
         if self.is_vertical:
             return glyph
-        if "/CharProcs" in self._spec:  # its box is that of the ink: a black 一 could be read
+        if "/CharProcs" in self.spec:  # its box is that of the ink: a black 一 could be read
             em = glyph.advance * (2 if "ｦ" <= glyph.text <= "ﾟ" else 1)
             square = around([Box(*glyph.sides), Box(0.0, -0.12 * em, glyph.advance, 0.87 * em)])
             return glyph._replace(sides=square) if square.height < 1.2 * em else glyph

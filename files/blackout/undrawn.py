@@ -65,8 +65,8 @@ class _Painting(Painting):
         super()._add(mark)
         if any(self._layers) or (mark.image is not None and self._is_off(mark.image.get("/OC"))):
             self.hidden.append(mark)
-        elif mark.kind is Kind.TEXT and self._state.font and _is_unembedded(self._state.font._spec):
-            self.unembedded.append((self._state.font._spec, mark))
+        elif mark.kind is Kind.TEXT and self._state.font and _is_unembedded(self._state.font.spec):
+            self.unembedded.append((self._state.font.spec, mark))
 
 
 class Undrawn:

@@ -7,14 +7,18 @@ from common import scratch
 from common.tables.shapes import TableError
 from files.errors import FileRefused
 from files.gate import pdf_pages, workbooks
-from files.gate.findings import UNEXAMINED, UNREAD_WORKBOOK, Result
+from files.gate.findings import DOUBTFUL_LAYER, NEVER_PASSED, UNEXAMINED, UNREAD_WORKBOOK, Concealed, Result
 from files.gate.pdf_copies import make_copy
 from files.kinds import FileType
 from files.redaction.apart import apart
 from files.redaction.examination import UNREADABLE
-from printing.uploads.pages import as_shown
+from printing.uploads.layers import Layers
+from printing.uploads.pages import ShownPages, as_shown
 
 _UNREADABLE = (*UNREADABLE, subprocess.TimeoutExpired, TableError, SyntaxError)
+_NO_COPY_OF_LAYERS = (
+    "閲覧ソフトによって表示が変わるため、写しは作成できません。レイヤーのないPDFを作成し直して、差し替えてください。"
+)
 
 
 def examine(name: str, content: bytes, kind: FileType, seconds: int) -> Result:
@@ -34,10 +38,12 @@ def _examine(name: str, content: bytes, kind: FileType, folder: Path) -> Result:
 
 def _examine_pdf(name: str, content: bytes, folder: Path) -> Result:
     shown = as_shown(content)
-    try:
-        findings = pdf_pages.find(content, shown, folder)
-    except _UNREADABLE:
-        findings = [UNEXAMINED]
+    findings = _find(content, shown, folder)
+    if shown.has_doubtful_layer:
+        # A box that only Acrobat draws was meant to cover just the same.
+        others = _find(content, as_shown(content, Layers), folder)
+        findings += [other for other in others if other.kind in NEVER_PASSED and other not in findings]
+        return Result([DOUBTFUL_LAYER, *findings], copy_refusal=_NO_COPY_OF_LAYERS)
     if not findings:
         return Result([])
     try:
@@ -46,3 +52,10 @@ def _examine_pdf(name: str, content: bytes, folder: Path) -> Result:
         return Result(findings, copy_refusal=str(refusal))
     except _UNREADABLE:
         return Result(findings)
+
+
+def _find(content: bytes, shown: ShownPages, folder: Path) -> list[Concealed]:
+    try:
+        return pdf_pages.find(content, shown, folder)
+    except _UNREADABLE:
+        return [UNEXAMINED]

@@ -15,8 +15,11 @@ class Concealment(StrEnum):
     IN_PAGE = "in_page"  # any other unseen part of a page's or a sheet's own content
     UNDRAWN = "undrawn"  # a hidden layer, or an object that no page draws
     BESIDE_PAGES = "beside_pages"  # such as a comment or an attached file, which no packet has ever held
-    UNJUDGED = "unjudged"  # a part of a workbook that is not known to be plain, which a person may let pass
+    UNJUDGED = "unjudged"  # a layer, or a part of a workbook, that is not known to be plain: a person may let it pass
     UNEXAMINED = "unexamined"  # it may have covered text, so nobody may let it pass either
+
+
+NEVER_PASSED = (Concealment.COVERED, Concealment.UNEXAMINED)
 
 
 @dataclass(frozen=True)
@@ -53,5 +56,7 @@ def picture_pages(findings: Iterable[Concealed]) -> list[int]:
 
 
 UNEXAMINED = Concealed(Concealment.UNEXAMINED, "構成が複雑であるか一部を読み取れないため、検査できません")
+DOUBTFUL_LAYER = Concealed(Concealment.UNJUDGED, "閲覧ソフトによって表示が変わるレイヤーがあり、判定できません")
+SPELLING_FONT = "フォントに、非表示の文字の並びが残っています"
 # A person can check a workbook in Excel itself, so this one may pass.
 UNREAD_WORKBOOK = Concealed(Concealment.UNJUDGED, "構成が複雑であるか一部を読み取れないため、判定できません")

@@ -8,6 +8,8 @@ import pikepdf
 from PIL import Image
 
 from files.gate.findings import Concealed, Concealment, picture_pages
+from files.gate.pdf_attachments import drop_embedded_files
+from files.gate.pdf_fonts import trim_fonts
 from files.redaction.canvas import drop_font_bitmaps
 from files.redaction.covering import Sheet
 from files.redaction.flattening import flatten, refuse_marked, refuse_see_through
@@ -23,7 +25,7 @@ def make_copy(name: str, content: bytes, shown: bytes, findings: Sequence[Concea
     with pikepdf.open(BytesIO(shown)) as copy:
         numbers = _pages_to_flatten(findings, len(copy.pages))
         if not numbers:
-            return shown
+            return _trimmed(copy)
         source = folder / "concealing.pdf"
         _save_only(copy, numbers, source)
         flattened = flatten(name, source, folder, colour=True, is_limited=True, allows_shades=True)
@@ -31,7 +33,15 @@ def make_copy(name: str, content: bytes, shown: bytes, findings: Sequence[Concea
             _erase_traces(pictures, shown, picture_pages(findings))
             for number in numbers:
                 _replace(copy, copy.pages[number - 1], pictures, pictures.pages[number - 1])
-            return to_bytes(copy)
+            return _trimmed(copy)
+
+
+def _trimmed(copy: pikepdf.Pdf) -> bytes:
+    # Saving first drops what only the replaced pages had.
+    with pikepdf.open(BytesIO(to_bytes(copy))) as remaining:
+        drop_embedded_files(remaining)
+        trim_fonts(remaining)
+        return to_bytes(remaining)
 
 
 def _pages_to_flatten(findings: Sequence[Concealed], count: int) -> list[int]:

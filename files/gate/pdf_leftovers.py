@@ -9,6 +9,7 @@ from io import BytesIO
 import pikepdf
 
 from files.gate.findings import Concealed, Concealment
+from files.gate.pdf_attachments import embedded_files
 from files.redaction import objects
 from files.redaction.duplicates import duplicates
 from files.redaction.telling import folded, is_read
@@ -19,9 +20,10 @@ _WRITES_TEXT = re.compile(rb"\bBT\b.{1,2000}?[)>\]]\s*T[jJ]\b", re.DOTALL)
 
 def find(pdf: pikepdf.Pdf, content: bytes) -> Iterator[Concealed]:
     """Examine `pdf`, which was opened from `content`."""
-    if len(pdf.attachments):
-        yield Concealed(Concealment.BESIDE_PAGES, f"ファイルが埋め込まれています（{len(pdf.attachments)}件）")
     annotations = [annotation for page in pdf.pages for annotation in members(page.obj.get("/Annots"))]
+    on_pages = objects.below(note.get("/FS") for note in annotations if note.get("/Subtype") == "/FileAttachment")
+    if count := max(len(pdf.attachments), len(embedded_files(pdf) - on_pages)):
+        yield Concealed(Concealment.BESIDE_PAGES, f"ファイルが埋め込まれています（{count}件）")
     fields = members(pdf.Root.get("/AcroForm", pikepdf.Dictionary()).get("/Fields"))
     if _has_unplaced_value(fields, objects.below(annotations, stop=("/P", "/Kids", "/Dest", "/A"))):
         yield Concealed(Concealment.BESIDE_PAGES, "どのページにもない入力欄に、値が残っています")

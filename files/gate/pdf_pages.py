@@ -8,8 +8,8 @@ import pikepdf
 from PIL import ImageStat
 
 from files.blackout.undrawn import annotation_content
-from files.gate import pdf_leftovers
-from files.gate.findings import Concealed, Concealment, on_page
+from files.gate import pdf_fonts, pdf_leftovers
+from files.gate.findings import Concealed, Concealment, on_page, picture_pages
 from files.redaction.canvas import drop_font_bitmaps
 from files.redaction.covering import Sheet
 from files.redaction.findings import Box, Finding, Hidden
@@ -18,7 +18,7 @@ from files.redaction.interpreter import Painting
 from files.redaction.telling import folded, is_read
 from files.redaction.translucency import see_through_pages
 from printing.uploads.annotations import is_shown
-from printing.uploads.layers import Layers, members
+from printing.uploads.layers import BrowserLayers, members
 from printing.uploads.pages import ShownPages
 
 _UNDER_SOMETHING = {Hidden.UNDER_FILL, Hidden.UNDER_IMAGE, Hidden.UNDER_ANNOTATION}
@@ -65,7 +65,7 @@ def find(content: bytes, shown: ShownPages, folder: Path) -> list[Concealed]:
     fonts: dict[object, Font] = {}
     texts = []
     with pikepdf.open(BytesIO(content)) as original, pikepdf.open(BytesIO(shown.content)) as drawn:
-        layers = Layers(original)
+        layers = BrowserLayers(original)
         drop_font_bitmaps(drawn)
         for number, page in enumerate(list(drawn.pages), 1):
             examined = _Page(number, page, Painting.of(page, drawn, fonts))
@@ -77,8 +77,10 @@ def find(content: bytes, shown: ShownPages, folder: Path) -> list[Concealed]:
                 found.extend(_in_annotation(annotation, is_shown(annotation, layers), texts[-1], number))
         for number in see_through_pages(shown.content, folder, only_translucent=True):
             found.append(on_page(Concealment.IN_PAGE, "半透明の塗りつぶしから、下の内容が透けています", number))
-        found.sort(key=lambda finding: finding.page or 0)
-        found.extend(pdf_leftovers.find(original, content))
+        left_over = list(pdf_leftovers.find(original, content))  # first, because reading the fonts adds objects
+        found.extend(pdf_fonts.find(original, drawn, texts, picture_pages(found), shown.with_hidden_layer))
+    found.sort(key=lambda finding: finding.page or len(texts) + 1)
+    found.extend(left_over)
     return list(dict.fromkeys(found))
 
 

@@ -11,7 +11,7 @@ from pdfminer.utils import MATRIX_IDENTITY, mult_matrix, translate_matrix
 from pikepdf import Dictionary, Name
 
 from files.redaction.findings import Box
-from files.redaction.glyphs import Font
+from files.redaction.glyphs import Font, font_key
 from files.redaction.marks import Content, Kind, Mark, Matrix, Piece, Segment, transformed
 from files.redaction.objects import children, is_hidden
 from files.redaction.paths import intricate, subpaths_of
@@ -289,7 +289,7 @@ class Painting:
         spec = self._resource("/Font", name)
         self._state.font, self._state.size = None, float(size)
         if spec.keys():
-            key = spec.objgen if spec.is_indirect else spec.unparse()
+            key = font_key(spec)
             for glyph in children(spec.get("/CharProcs")) if key not in self._fonts else ():
                 self.is_unclear |= bool(pikepdf.parse_content_stream(glyph, "Tj TJ ' \""))
             self._state.font = self._fonts[key] = self._fonts.get(key) or self.font_class(spec)

@@ -16,6 +16,7 @@ _PAINTS = (_PATH_ENDS - {"n"}) | {"Do", "sh", "INLINE IMAGE"}
 _MARKERS = frozenset({"BMC", "BDC", "EMC", "MP", "DP"})
 # Pages often share one list of resources, so a page would carry the content of other pages and of hidden layers.
 _CONTENT_RESOURCES = ("/XObject", "/Pattern", "/Properties")
+_READERS_USAGES = frozenset({"/Zoom", "/User", "/Language"})
 
 
 def members(value: Object | None) -> list[Object]:
@@ -25,19 +26,27 @@ def members(value: Object | None) -> list[Object]:
 
 
 class Layers:
-    """Knows which layers a reader shows when it opens the file."""
+    """Knows which layers a reader shows when it opens the file, by the file's default configuration."""
+
+    has_met_doubt = False
 
     def __init__(self, pdf: pikepdf.Pdf) -> None:
-        properties = pdf.Root.get("/OCProperties", Dictionary())
-        defaults = properties.get("/D", Dictionary())
-        self._off: set[tuple[int, int]] = set()
-        if defaults.get("/BaseState") == "/OFF":
-            self._off = {layer.objgen for layer in members(properties.get("/OCGs"))}
-        self._off -= {layer.objgen for layer in members(defaults.get("/ON"))}
-        self._off |= {layer.objgen for layer in members(defaults.get("/OFF"))}
+        self._properties = pdf.Root.get("/OCProperties", Dictionary())
+        defaults = self._properties.get("/D", Dictionary())
+        self._off = self._switched_off(defaults)
         for usage in members(defaults.get("/AS")):
             if usage.get("/Event") == "/View":
-                self._off |= {layer.objgen for layer in members(usage.get("/OCGs")) if _is_off_on_screen(layer)}
+                self._off |= {layer.objgen for layer in members(usage.get("/OCGs")) if _view_state(layer) == "/OFF"}
+
+    def _switched_off(self, configuration: Object) -> set[tuple[int, int]]:
+        off = set()
+        if configuration.get("/BaseState") == "/OFF":
+            off = {layer.objgen for layer in members(self._properties.get("/OCGs"))}
+        off -= {layer.objgen for layer in members(configuration.get("/ON"))}
+        return off | {layer.objgen for layer in members(configuration.get("/OFF"))}
+
+    def _is_off(self, layer: Object) -> bool:
+        return layer.objgen in self._off
 
     def hides(self, condition: Object | None) -> bool:
         """Say whether content is hidden whose /OC is `condition`: a layer, or a rule over several."""
@@ -49,7 +58,7 @@ class Layers:
             return self.hides(condition.VE)
         hidden = [self.hides(layer) for layer in members(condition.get("/OCGs"))]
         if not hidden:
-            return condition.objgen in self._off
+            return self._is_off(condition)
         by_policy = {"/AllOn": any(hidden), "/AnyOff": not any(hidden), "/AllOff": not all(hidden)}
         return by_policy.get(str(condition.get("/P")), all(hidden))
 
@@ -63,16 +72,48 @@ class Layers:
         return all(hidden)
 
 
-def _is_off_on_screen(layer: Object) -> bool:
-    return layer.get("/Usage", Dictionary()).get("/View", Dictionary()).get("/ViewState") == "/OFF"
+class BrowserLayers(Layers):
+    """Reads layers as Chrome and Edge do, for which a layer's own usage and intent come before the configuration.
+
+    `has_met_doubt` says that it was asked about a layer that other readers may show otherwise.
+    """
+
+    def __init__(self, pdf: pikepdf.Pdf) -> None:
+        super().__init__(pdf)
+        self._defaults = self._properties.get("/D", Dictionary())
+        others = (
+            other
+            for other in members(self._properties.get("/Configs"))
+            if "/Intent" in other and _is_for_viewing(other)
+        )
+        listed = {layer.objgen for layer in members(self._properties.get("/OCGs"))}
+        self._off_in_browser = self._switched_off(next(others, self._defaults)) & listed
+
+    def _is_off(self, layer: Object) -> bool:
+        state = _view_state(layer)
+        is_off = layer.objgen in self._off_in_browser if state is None else state == "/OFF"
+        is_off = is_off and _is_for_viewing(layer)
+        # Acrobat's watermarks have a usage too, but every reader shows them.
+        is_overruled = is_off != super()._is_off(layer) or (is_off and not _is_for_viewing(self._defaults))
+        depends_on_reader = not _READERS_USAGES.isdisjoint(layer.get("/Usage", Dictionary()).keys())
+        self.has_met_doubt |= is_overruled or depends_on_reader or state == "/OFF"
+        return is_off
+
+
+def _view_state(layer: Object) -> Object | None:
+    return layer.get("/Usage", Dictionary()).get("/View", Dictionary()).get("/ViewState")
+
+
+def _is_for_viewing(item: Object) -> bool:
+    return any(intent in ("/View", "/All") for intent in members(item.get("/Intent", Name.View)))
 
 
 class LayerFilter:
     """Rewrites the pages of one PDF in place, so that each holds only the content that it draws."""
 
-    def __init__(self, pdf: pikepdf.Pdf) -> None:
+    def __init__(self, pdf: pikepdf.Pdf, layers: Layers) -> None:
         self._pdf = pdf
-        self._layers = Layers(pdf)
+        self._layers = layers
         self._had_hidden: dict[tuple[int, int], bool] = {}
         self._fonts: set[tuple[int, int]] = set()
 

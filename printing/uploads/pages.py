@@ -11,7 +11,7 @@ from history.errors import DomainError
 from printing import caching
 from printing.uploads import frames, margins
 from printing.uploads.annotations import draw_annotations
-from printing.uploads.layers import LayerFilter, Layers
+from printing.uploads.layers import BrowserLayers, LayerFilter, Layers
 
 _PAGE_KEYS = {"/Type", "/Parent", "/MediaBox", "/CropBox", "/Rotate", "/UserUnit", "/Group"}
 _CONTENT_KEYS = {"/Contents", "/Resources", "/Annots"}
@@ -38,14 +38,15 @@ class ShownPages(NamedTuple):
 
     content: bytes
     with_hidden_layer: list[int]
+    has_doubtful_layer: bool
 
 
-def as_shown(content: bytes) -> ShownPages:
+def as_shown(content: bytes, reading: type[Layers] = BrowserLayers) -> ShownPages:
     """Draw annotations into the pages, and drop hidden layers, actions and all that lies outside the pages."""
     with_hidden_layer = []
     with pikepdf.open(BytesIO(content)) as source, pikepdf.new() as shown:
-        layers = Layers(source)
-        layer_filter = LayerFilter(source)
+        layers = reading(source)
+        layer_filter = LayerFilter(source, layers)
         for number, page in enumerate(source.pages, 1):
             draw_annotations(source, page, layers)
             if layer_filter.apply(page):
@@ -54,7 +55,7 @@ def as_shown(content: bytes) -> ShownPages:
             for key in set(page.obj.keys()) - _PAGE_KEYS - _CONTENT_KEYS:
                 del page.obj[key]
         shown.pages.extend(source.pages)
-        return ShownPages(to_bytes(shown), with_hidden_layer)
+        return ShownPages(to_bytes(shown), with_hidden_layer, layers.has_met_doubt)
 
 
 def for_packet(name: str, content: bytes, *, is_stamped: bool) -> bytes:

@@ -9,7 +9,7 @@ from pikepdf import Dictionary, Name
 from PIL import ImageChops
 
 from files.gate.examination import examine
-from files.gate.findings import Concealment
+from files.gate.findings import DOUBTFUL_LAYER, Concealment
 from files.kinds import FileType
 from printing.binding import Section, bind
 from printing.joining import Part, join
@@ -77,6 +77,11 @@ def attached(made, page):
     made.attachments["memo.txt"] = b"Himitsu"
 
 
+def associated(made, page):
+    file = Dictionary(Type=Name.Filespec, F="Himitsu.csv", EF=Dictionary(F=made.make_stream(b"Himitsu")))
+    page.Resources.Properties.Files = [file]
+
+
 def never_drawn(made, page):
     page.Resources.XObject.Old = form(made, SECRET)
 
@@ -137,6 +142,7 @@ OTHERWISE_HIDDEN = {
     "cropped off": (SECRET, entries(CropBox=[0, 720, 300, 820])),
     "replacement text": (f"/Span <</ActualText (Himitsu)>> BDC {VALUE} EMC",),
     "attached file": ("", attached),
+    "file of a marked content": (f"/AF /Files BDC {VALUE} EMC", associated),
     "never drawn": ("", never_drawn),
 }
 
@@ -212,6 +218,64 @@ def test_the_other_pages_of_a_copy_keep_their_text_and_nothing_of_the_covered_pa
     copy = examined(page_with(f"/Old Do {BOX}", never_drawn, second_page)).copy
     assert text_of(copy).split() == ["Value"]
     assert b"Himitsu" not in unpacked(copy)
+
+
+def test_a_file_that_is_only_associated_is_found_and_left_behind():
+    result = examined(outside("associated-file.pdf"))
+    assert [finding.what for finding in result.findings] == ["ファイルが埋め込まれています（1件）"]
+    assert b"/EmbeddedFile" not in unpacked(result.copy)
+
+
+@pytest.mark.parametrize(("name", "is_covered"), [("box-layer-always-visible", True), ("usage-off-after-merge", False)])
+def test_a_layer_with_a_view_state_of_its_own_has_no_copy_and_prints_as_in_a_browser(name, is_covered):
+    source = outside(f"{name}.pdf")
+    result = examined(source)
+    assert (result.findings[0], result.copy, Concealment.COVERED in kinds(result)) == (DOUBTFUL_LAYER, None, is_covered)
+    name_place = pictures(joined(source))[0].crop((18, 66, 82, 84))
+    assert name_place.getextrema() == ((0, 0) if is_covered else (255, 255))
+
+
+def own(layer, **values):
+    def change(made, page):
+        for key, value in values.items():
+            page.Resources.Properties[layer][f"/{key}"] = value
+
+    return change
+
+
+def unlisted(made, page):
+    del made.Root.OCProperties.OCGs[1]
+
+
+def other_configuration(made, page):
+    made.Root.OCProperties.Configs = [Dictionary(Intent=Name.View)]
+
+
+def view(state):
+    return Dictionary(View=Dictionary(ViewState=state))
+
+
+@pytest.mark.parametrize(
+    ("layer", "change"),
+    [
+        ("/Off", own("/Off", Intent=Name.Design)),
+        ("/Off", unlisted),
+        ("/Off", other_configuration),
+        ("/On", own("/On", Usage=view(Name.OFF))),
+        ("/On", own("/On", Usage=Dictionary(Zoom=Dictionary(max=2)))),
+    ],
+    ids=["intent", "unlisted", "configuration", "view state", "zoom"],
+)
+def test_a_box_that_only_some_readers_draw_covers_its_text(layer, change):
+    result = examined(page_with(f"{SECRET} /OC {layer} BDC {BOX} EMC", layers, change))
+    assert (Concealment.COVERED in kinds(result), result.copy) == (True, None)
+
+
+def test_a_usage_on_which_all_readers_agree_does_not_stop_a_file():
+    watermark = own("/On", Usage=view(Name.ON))
+    drawing = own("/Off", Intent=[Name.View, Name.Design], Usage=Dictionary(CreatorInfo={}))
+    source = page_with(f"/OC /On BDC {VALUE} EMC /OC /Off BDC {SECRET} EMC", layers, watermark, drawing)
+    assert text_of(examined(source).copy).split() == ["Notice", "Value"]
 
 
 def saved_over(content, operators):

@@ -80,7 +80,6 @@ class ReviewExposuresView(ServiceFormView):
         return {
             "reviews": reviews,
             "has_run": ExposureReview.objects.exists(),
-            "covers_packets": any(review.pk == review.BEFORE_THE_GATE for review, _ in reviews),
         }
 
 

@@ -15,7 +15,7 @@ from django_tasks import task
 
 from common.shutdown import stoppable
 from files.errors import ContentChanged, Discarded
-from files.gate.sent_uploads import Exposure, SentUpload
+from files.gate.sent_uploads import SOURCES, Exposure, SentUpload, all_sent
 from files.gate.services import BACKGROUND_PRIORITY, WORKER_SECONDS, inspect_file
 from files.gate.verdicts import outdated_files
 from files.models import ExposureReview, StoredFile
@@ -26,16 +26,9 @@ from organization import rules
 _GONE = "元のファイルが廃棄されたか失われているため、検査できません。"
 
 
-_SOURCES: list[Callable[[], Iterable[SentUpload]]] = []
-
-
 def register(source: Callable[[], Iterable[SentUpload]]) -> None:
     """An app that sends uploads out calls this while the application starts."""
-    _SOURCES.append(source)
-
-
-def _sent_uploads() -> list[SentUpload]:
-    return [sent for source in _SOURCES for sent in source()]
+    SOURCES.append(source)
 
 
 def _is_listed() -> bool:
@@ -48,7 +41,7 @@ def queue_review(now: datetime) -> None:
         inspect_sent.enqueue(stored.pk)
     if _is_listed():
         return
-    keys = sorted({sent.stored.pk for sent in _sent_uploads()})
+    keys = sorted({sent.stored.pk for sent in all_sent()})
     for key in keys:
         inspect_sent.enqueue(key)
     if keys:
@@ -76,7 +69,7 @@ def list_exposures() -> None:
 
 
 def _exposures() -> Iterator[Exposure]:
-    for sent in _sent_uploads():
+    for sent in all_sent():
         findings = _findings_that_left(sent)
         if findings:
             yield sent.exposure(findings)

@@ -3,10 +3,10 @@
 from django.db import models
 
 from common.validators import reason_text
-from files.gate.findings import Concealed, Concealment
+from files.gate.findings import NEVER_PASSED, Concealed, Concealment
 from history.models import TrackedModel
 
-EDITION = 2  # of the examination. The first passed whatever it did not recognise in a workbook.
+EDITION = 3  # of the examination. Raising it has every stored file examined again (verdicts.py).
 
 
 class Clearance(models.TextChoices):
@@ -91,7 +91,7 @@ class FileInspection(TrackedModel):
         if self.copy_id:
             possible.append(Clearance.COPY)
         kinds = {finding.kind for finding in self.concealed}
-        if kinds and kinds.isdisjoint([Concealment.COVERED, Concealment.UNEXAMINED]):
+        if kinds and kinds.isdisjoint(NEVER_PASSED):
             possible.append(Clearance.AS_IS)
         return possible
 
@@ -100,7 +100,7 @@ class ExposureReview(TrackedModel):
     """Lists the packets and published files that went out with concealed content (`exposures.py`)."""
 
     BEFORE_THE_GATE = 1  # the keys of the only two rows
-    WORKBOOKS = 2
+    WORKBOOKS = 2  # whatever a later edition finds, in PDFs too
 
     exposures = models.JSONField("配布・公表済みのファイル", default=list, blank=True)
     is_open = models.BooleanField("未確認")

@@ -9,6 +9,7 @@ from django.urls import reverse
 
 from files import purposes
 from files.gate.findings import Concealment, picture_pages
+from files.gate.models import EDITION
 from files.kinds import FileType
 from files.models import FileInspection, StoredFile
 
@@ -116,6 +117,7 @@ def held(files: QuerySet[StoredFile]) -> list[FlaggedFile]:
 
 
 def clean_keys(files: QuerySet[StoredFile]) -> set[int]:
-    """Return the keys of those of `files` that were examined and have no finding."""
+    """Return the keys of those of `files` in which this edition has found nothing."""
     clean = FileInspection.objects.filter(digest=OuterRef("digest"), purpose=OuterRef("purpose"), has_findings=False)
+    clean = clean.filter(edition=EDITION)
     return set(files.filter(Exists(clean)).values_list("pk", flat=True))

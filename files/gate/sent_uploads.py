@@ -1,6 +1,6 @@
 """Uploads that have gone out, and their lines in the office's review."""
 
-from collections.abc import Sequence
+from collections.abc import Callable, Iterable, Sequence
 from dataclasses import asdict, dataclass
 from datetime import datetime
 
@@ -8,7 +8,8 @@ from django.utils import timezone
 
 from common.wareki import format_date
 from files import purposes
-from files.gate.findings import Concealment
+from files.gate.findings import DOUBTFUL_LAYER, SPELLING_FONT, Concealed, Concealment
+from files.gate.models import Clearance
 from files.models import ExposureReview, FileInspection, StoredFile
 from history.writing import SYSTEM
 
@@ -29,11 +30,23 @@ class SentUpload:
         return Exposure(self.title, self.url, day, self.stored.pk, self.stored.name, findings)
 
     def findings_that_left(self, inspection: FileInspection) -> list[str]:
-        """Return nothing where the gate had dealt with the findings by then."""
-        if inspection.history.exclude(clearance="", interim="").filter(history_date__lte=self.at).exists():
-            return []
+        """Leave out those that the gate had dealt with by then."""
+        handled = inspection.history.exclude(clearance="", interim="").filter(history_date__lte=self.at)
+        then = handled.order_by("history_id").last()
         concealed = inspection.concealed
+        if then:
+            was_copy = (then.clearance or then.interim) == Clearance.COPY
+            concealed = [
+                found for found in concealed if asdict(found) not in then.findings and _has_left(found, was_copy)
+            ]
         return [str(finding) for finding in concealed if self.is_whole or finding.kind != Concealment.BESIDE_PAGES]
+
+
+def _has_left(unknown: Concealed, was_copy: bool) -> bool:
+    """A copy lacked all but these two. To a person who let the file pass, its fonts add nothing."""
+    if unknown.what == SPELLING_FONT:
+        return was_copy
+    return unknown == DOUBTFUL_LAYER or not was_copy
 
 
 @dataclass(frozen=True)
@@ -46,6 +59,14 @@ class Exposure:
     file: int
     name: str
     findings: list[str]
+
+
+SOURCES: list[Callable[[], Iterable[SentUpload]]] = []
+
+
+def all_sent() -> list[SentUpload]:
+    """Return what the apps that have registered (`exposures.register`) have distributed or published."""
+    return [sent for source in SOURCES for sent in source()]
 
 
 def publications_of(stored: StoredFile) -> list[SentUpload]:

@@ -3,14 +3,14 @@
 from dataclasses import asdict
 
 from django.db import transaction
-from django.db.models import Exists, OuterRef, Q
+from django.db.models import Exists, OuterRef
 from django.utils import timezone
 
 from files import services as files
 from files.gate.findings import Result
 from files.gate.models import EDITION, Clearance, Interim
 from files.gate.queries import known_inspection
-from files.gate.sent_uploads import add_to_review, is_online, publications_of
+from files.gate.sent_uploads import add_to_review, all_sent, is_online
 from files.kinds import FileType
 from files.models import FileInspection, StoredFile
 from history.writing import SYSTEM
@@ -21,7 +21,7 @@ COPY_PURPOSE = "outgoing-copy"
 def current_inspection(stored: StoredFile) -> FileInspection | None:
     """Return None for a file that must be examined, for the first time or again."""
     inspection = known_inspection(stored)
-    if inspection is None or _is_outdated(inspection, stored):
+    if inspection is None or _is_outdated(inspection):
         return None
     return inspection
 
@@ -29,23 +29,19 @@ def current_inspection(stored: StoredFile) -> FileInspection | None:
 def outdated_files() -> list[StoredFile]:
     """Return the uploads whose verdict an earlier edition gave, and which must be examined again."""
     earlier = FileInspection.objects.filter(digest=OuterRef("digest"), purpose=OuterRef("purpose"), edition__lt=EDITION)
-    undecided = earlier.filter(has_findings=True, clearance="")
-    candidates = StoredFile.objects.filter(Q(Exists(earlier), type=FileType.XLSX) | Q(Exists(undecided)))
-    return [stored for stored in candidates.filter(discarded_at=None) if current_inspection(stored) is None]
+    return list(StoredFile.objects.filter(Exists(earlier), discarded_at=None))
 
 
-def _is_outdated(inspection: FileInspection, stored: StoredFile) -> bool:
-    if inspection.copy and inspection.copy.discarded_at:
-        return True
-    if inspection.edition == EDITION:
-        return False
-    if stored.type == FileType.XLSX:
-        return True
-    return inspection.is_held and not _must_stay_held(inspection, stored)
+def _is_outdated(inspection: FileInspection) -> bool:
+    return inspection.edition < EDITION or _has_lost_copy(inspection)
+
+
+def _has_lost_copy(inspection: FileInspection) -> bool:
+    return bool(inspection.copy and inspection.copy.discarded_at)
 
 
 def _must_stay_held(earlier: FileInspection, stored: StoredFile) -> bool:
-    """The first edition stored a person's hold just as it stored no decision, so only the trail tells them apart."""
+    """A person's hold is stored just as no decision is, so only the trail tells them apart."""
     return earlier.is_held and (earlier.history.filter(action="clear_file").exists() or is_online(stored))
 
 
@@ -54,10 +50,10 @@ def record(stored: StoredFile, result: Result) -> FileInspection:
     """Store the result, and how the file goes out until a person decides."""
     key = {"digest": stored.digest, "purpose": stored.purpose}
     inspection = FileInspection.objects.select_for_update().filter(**key).first()
-    if inspection and not _is_outdated(inspection, stored):  # another process, or a person, was quicker
+    if inspection and not _is_outdated(inspection):  # another process, or a person, was quicker
         return inspection
-    if inspection and stored.type == FileType.XLSX:
-        _renew_workbook(inspection, stored, result)
+    if inspection and not _has_lost_copy(inspection):
+        _renew(inspection, stored, result)
     else:
         inspection = inspection or FileInspection(**key)
         _start_afresh(inspection, stored, result)
@@ -66,17 +62,10 @@ def record(stored: StoredFile, result: Result) -> FileInspection:
     return inspection.save_as(SYSTEM, action="inspect_file")
 
 
-def _take_findings(inspection: FileInspection, result: Result) -> None:
+def _take_result(inspection: FileInspection, stored: StoredFile, result: Result) -> None:
     inspection.has_findings = bool(result.findings)
     inspection.findings = [asdict(finding) for finding in result.findings]
-
-
-def _start_afresh(inspection: FileInspection, stored: StoredFile, result: Result) -> None:
-    _take_findings(inspection, result)
     inspection.copy_refusal = result.copy_refusal
-    inspection.clearance = ""
-    inspection.grounds = ""
-    inspection.interim = ""
     if inspection.copy_id:
         replaced = StoredFile.objects.filter(pk=inspection.copy_id, discarded_at=None)
         files.discard(replaced, action="inspect_file", actor=SYSTEM, at=timezone.now())
@@ -86,6 +75,13 @@ def _start_afresh(inspection: FileInspection, stored: StoredFile, result: Result
         inspection.copy = files.put(
             name, result.copy, kind=FileType.PDF, is_active=False, actor=SYSTEM, purpose=COPY_PURPOSE
         )
+
+
+def _start_afresh(inspection: FileInspection, stored: StoredFile, result: Result) -> None:
+    _take_result(inspection, stored, result)
+    inspection.clearance = ""
+    inspection.grounds = ""
+    inspection.interim = ""
     # A file that is online before its first examination went up without the gate, and may be a leak.
     if result.copy and not is_online(stored):
         inspection.interim = Interim.COPY
@@ -97,18 +93,27 @@ def copy_name(stored: StoredFile) -> str:
     return files.plain_name(f"写し_{stored.name}")
 
 
-def _renew_workbook(inspection: FileInspection, stored: StoredFile, result: Result) -> None:
-    """What was online stays so, and what was withheld too. Only a workbook that can never pass loses its decision."""
-    if not result.findings and _must_stay_held(inspection, stored):
+def _renew(inspection: FileInspection, stored: StoredFile, result: Result) -> None:
+    """What was withheld stays so, and a decision holds while the new findings allow it."""
+    stays_held = _must_stay_held(inspection, stored)
+    if stays_held and not result.findings:
         return
-    was_clean = not inspection.has_findings
-    has_news = not set(result.findings) <= set(inspection.concealed)
-    _take_findings(inspection, result)
-    if Clearance.AS_IS not in inspection.possible_clearances:
+    may_stay_online = stored.type == FileType.XLSX and (inspection.stays_online or not inspection.has_findings)
+    news = {str(finding) for finding in set(result.findings) - set(inspection.concealed)}
+    _take_result(inspection, stored, result)
+    if inspection.clearance not in inspection.possible_clearances:
         inspection.clearance = ""
         inspection.grounds = ""
-    elif was_clean and is_online(stored):
+    inspection.interim = ""
+    if result.copy and not (stays_held or inspection.clearance):
+        inspection.interim = Interim.COPY
+    elif may_stay_online and Clearance.AS_IS in inspection.possible_clearances and is_online(stored):
         inspection.interim = Interim.ONLINE
-    if has_news:
-        findings = [str(finding) for finding in result.findings]
-        add_to_review([sent.exposure(findings) for sent in publications_of(stored)])
+    if news:
+        sendings = [sent for sent in all_sent() if _is_same_upload(sent.stored, stored)]
+        exposures = [sent.exposure(sent.findings_that_left(inspection)) for sent in sendings]
+        add_to_review([exposure for exposure in exposures if news.intersection(exposure.findings)])
+
+
+def _is_same_upload(one: StoredFile, other: StoredFile) -> bool:
+    return (one.digest, one.purpose) == (other.digest, other.purpose)

@@ -1,17 +1,18 @@
-"""What becomes of the verdicts and decisions that the first edition of the examination has stored."""
+"""What becomes of the verdicts and decisions that earlier editions of the examination have stored."""
 
 import pytest
 from django.urls import reverse
 
 from assessments.services.public_entries import show_assessment
 from files.gate import services as gate
-from files.models import ExposureReview, FileInspection
-from files.services import store
+from files.gate.queries import clean_keys, known_inspection
+from files.models import ExposureReview, FileInspection, StoredFile
+from files.services import content_of, store
 from history.writing import SYSTEM
 from organization.models import Role
 from tests.files.gate.test_exposures import run_review
-from tests.files.gate.test_ways_out import BLACKED_OUT, assessment_with, download
-from tests.files.gate.uploads import outside
+from tests.files.gate.test_ways_out import BLACKED_OUT, assessment_with, download, open_meeting, uploaded_paper
+from tests.files.gate.uploads import distributed_without_gate, outside
 from tests.home.dashboards import tasks
 from tests.organization.factories import person
 from tests.visiting import Visitor
@@ -64,6 +65,9 @@ def test_published_workbooks_are_examined_again_and_make_one_task(was_reviewed, 
         ("thick-line.xlsx", FOUND | {"clearance": "as_is"}, 404),
         ("arrow-below-a-cell.xlsx", FOUND, 404),
         ("arrow-below-a-cell.xlsx", None, 200),
+        ("usage-off-after-merge.pdf", {"edition": 2}, 404),
+        ("box-layer-always-visible.pdf", FOUND | {"edition": 2, "clearance": "as_is"}, 404),
+        ("birthday-as-year.xlsx", FOUND | {"edition": 2, "interim": "online"}, 200),
         ("hidden-layer.pdf", FOUND, 404),
         ("hidden-layer.pdf", FOUND | {"clearance": "as_is"}, 200),
     ],
@@ -95,3 +99,28 @@ def test_a_pdf_that_only_waited_for_a_decision_now_goes_out_as_its_copy(is_held_
             gate.clear_file(inspection, clearance=clearance, reason="見本", actor=office)
     run_review()
     assert FileInspection.objects.get().is_held == is_held_by_a_person
+
+
+def test_copies_are_made_again_and_the_task_names_what_has_left_in_them(office):
+    meeting = open_meeting()
+    names = ["box-cairo.pdf", "box-layer-always-visible.pdf", "black-box-annotation.pdf", "associated-file.pdf"]
+    uploads = [uploaded_paper(meeting, outside(name)).file for name in names]
+    copies = [store("写し.pdf", outside(name), actor=SYSTEM, purpose="council-papers") for name in names[:3]]
+    for stored, copy, handling in zip(uploads, copies, ["clearance", "interim", "interim"], strict=False):
+        earlier_verdict(stored, **FOUND, edition=2, copy=copy, **{handling: "copy"})
+    earlier_verdict(uploads[3], edition=2)
+    sheet = put_up("associated-file.pdf")
+    earlier_verdict(sheet.file, edition=2)
+    distributed_without_gate(meeting)
+    ExposureReview(pk=1, is_open=False).store_as(SYSTEM, action="inspect_file")
+    assert clean_keys(StoredFile.objects.all()) == set()
+
+    run_review()
+
+    handlings = [(row.clearance, row.interim) for row in map(known_inspection, uploads)]
+    assert handlings == [("copy", ""), ("", ""), ("", "copy"), ("", "copy")]
+    assert not StoredFile.objects.filter(pk__in=[copy.pk for copy in copies], discarded_at=None).exists()
+    assert download(sheet).getvalue() == content_of(known_inspection(sheet.file).copy)
+    listed = [line["file"] for line in ExposureReview.objects.get(is_open=True).exposures]
+    assert (sorted(listed), len(tasks(office, "exposures"))) == ([uploads[0].pk, uploads[1].pk, sheet.file_id], 1)
+    assert run_review() == 0

@@ -5,7 +5,10 @@ from typing import Any
 from django import forms
 
 from audits.keeping import PROOF
-from audits.models import AuditFinding, AuditItem
+from audits.models import AuditFinding, AuditItem, Reply
+from audits.services.findings import answer_resting_on, replies_without_finding
+from audits.services.results import Said
+from common.explicit_answers import question
 from files.forms import CheckedFileField
 from web.forms import CaseForm, LockedForm, ReasonForm, day_box, text_box
 
@@ -33,6 +36,35 @@ class MoveFindingDueForm(ReasonForm):
 
     due_on = day_box("新しい期限")
     field_order = ("due_on", "reason")
+
+
+class WithdrawFindingForm(ReasonForm):
+    """指摘事項の取消し. It asks anew for an answer that rested on this finding alone; a released POST leaves that."""
+
+    def __init__(self, *args: Any, finding: AuditFinding, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        answer = answer_resting_on(finding)
+        if answer is None:
+            return
+        replies = replies_without_finding(finding.audit)
+        hint = f"「{answer.item}」の結果は「行っていない」で、他に指摘事項はありません。"
+        if Reply.UNMET not in replies:
+            hint += "別の指摘事項に替えるときは、先に監査の結果の確定を取り消してください。"
+        choices = [(reply.value, reply.label) for reply in replies]
+        self.fields["reply"] = question(f"監査項目{answer.item.mark}の結果", choices, help_text=hint)
+        self.fields["evidence"] = text_box(
+            "確認資料",
+            2,
+            required=False,
+            initial=answer.evidence,
+            help_text="監査結果に印刷されます。選択した結果に合う内容にしてください。",
+        )
+        self.optional_notes = {"evidence": "該当なし以外は必須"}
+
+    def arguments(self) -> dict[str, Any]:
+        given = super().arguments()
+        reply, evidence = given.pop("reply", ""), given.pop("evidence", "")
+        return given | {"said": Said(reply, evidence) if reply else None}
 
 
 class ImprovementForm(LockedForm):

@@ -8,7 +8,8 @@ from django.db import transaction
 
 from audits.independence import require_other_actor
 from audits.keeping import PROOF
-from audits.models import Audit, AuditFinding, AuditItem, AuditStatus, FindingStatus
+from audits.models import Audit, AuditAnswer, AuditFinding, AuditItem, AuditStatus, FindingStatus, Reply
+from audits.services.results import Said
 from audits.services.rows import locked_finding, locked_for_auditor
 from common.wareki import format_date
 from files import services as files
@@ -66,12 +67,46 @@ def edit_finding(
 
 
 @transaction.atomic
-def withdraw_finding(finding: AuditFinding, *, reason: str, actor: Actor, on: date) -> AuditFinding:
-    """指摘事項の取消し: it stays with its reason. Raises OwnDepartment, ReasonRequired."""
+def withdraw_finding(
+    finding: AuditFinding, *, reason: str, actor: Actor, on: date, said: Said | None = None
+) -> AuditFinding:
+    """指摘事項の取消し: it stays with its reason. `said` replaces the answer that rested on it alone.
+
+    Raises OwnDepartment, ReasonRequired, ValidationError.
+    """
     row = _for_auditor(finding, actor, "withdraw_finding", on)
     _require_reason("withdraw_finding", reason)
+    if said is not None:
+        _answer_again(row, said, reason, actor)
     row.status, row.withdraw_reason = FindingStatus.WITHDRAWN, reason
     return row.store_as(actor, action="withdraw_finding", reason=reason)
+
+
+def answer_resting_on(finding: AuditFinding) -> AuditAnswer | None:
+    """Return its item's 「行っていない」, unless another finding supports that too."""
+    audit = finding.audit
+    if finding.item_id is None or audit.findings.standing().filter(item=finding.item_id).exclude(pk=finding.pk):
+        return None
+    return audit.answers.filter(item=finding.item_id, reply=Reply.UNMET).first()
+
+
+def replies_without_finding(audit: Audit) -> list[Reply]:
+    """Until the result is settled, 「行っていない」 may wait for another finding."""
+    return [reply for reply in Reply if reply != Reply.UNMET or audit.status != AuditStatus.SETTLED]
+
+
+def _answer_again(finding: AuditFinding, said: Said, reason: str, actor: Actor) -> None:
+    audit, answer = finding.audit, answer_resting_on(finding)
+    if answer is None:
+        raise DomainError("この監査項目の結果または指摘事項が、変更されています。ページを開き直してください。")
+    if said.reply not in replies_without_finding(audit):
+        raise ValidationError({"reply": "指摘事項のない監査項目は、「行っている」か「該当なし」にしてください。"})
+    if said.reply != Reply.NOT_APPLICABLE and not said.evidence.strip():
+        raise ValidationError({"evidence": "「行っている」「行っていない」には、確認資料が必要です。"})
+    answer.store_as(actor, action="withdraw_finding", reason=reason, **said._asdict())
+    if audit.status == AuditStatus.PLANNED:
+        audit.check_lock(audit.lock)  # an open form of the result would put the old answer back
+        audit.store_as(actor, action="withdraw_finding", reason=reason)
 
 
 @transaction.atomic

@@ -154,3 +154,15 @@ def gaps_of(audit: Audit) -> Gaps:
         unanswered=[item for item in items if not answers.get(item.pk)],
         without_finding=[item for item in items if answers.get(item.pk) == Reply.UNMET and item.pk not in found],
     )
+
+
+def unsupported_items(audit: Audit) -> list[AuditItem]:
+    """Return the items of a settled result that say 「行っていない」 although all their findings are withdrawn.
+
+    A program's POST leaves them so, and so did earlier releases.
+    """
+    if audit.status != AuditStatus.SETTLED:
+        return []
+    unmet = AuditItem.objects.filter(answers__audit=audit, answers__reply=Reply.UNMET, findings__audit=audit)
+    supported = audit.findings.standing().exclude(item=None).values("item")
+    return list(unmet.exclude(pk__in=supported).distinct())

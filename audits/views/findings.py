@@ -7,7 +7,7 @@ from django.http import HttpRequest, HttpResponse
 from django.shortcuts import render
 from django.views.decorators.http import require_GET
 
-from audits.forms.findings import EditFindingForm, FindingForm, ImprovementForm, MoveFindingDueForm
+from audits.forms.findings import EditFindingForm, FindingForm, ImprovementForm, MoveFindingDueForm, WithdrawFindingForm
 from audits.models import AuditFinding, AuditStatus
 from audits.services import findings as services
 from audits.views.base import LIST_PAGE, AuditFormView
@@ -141,7 +141,8 @@ class MoveFindingDueView(FindingFormView):
 
 
 class WithdrawFindingView(FindingFormView):
-    form_class = ReasonForm
+    form_class = WithdrawFindingForm
+    form_takes = {"finding": "object"}
     service = services.withdraw_finding
     heading = "指摘事項の取消し"
     submit_label = "取消し"

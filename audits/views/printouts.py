@@ -7,6 +7,7 @@ from django.template.loader import render_to_string
 from django.views.decorators.http import require_GET
 
 from audits.models import Audit, AuditAnswer, AuditFinding, AuditStatus
+from audits.services.results import unsupported_items
 from audits.views.base import audits_with_parts
 from audits.views.results import items_of
 from common.wareki import format_date
@@ -36,6 +37,8 @@ def print_improvement(request: SignedInRequest, pk: int) -> HttpResponse:
 def result_fragment(audit: Audit) -> str:
     """Return the 監査結果 as HTML."""
     answers = {row.item_id: [row.get_reply_display(), _evidence(row)] for row in audit.answers.select_related("file")}
+    for item in unsupported_items(audit):
+        answers[item.pk][0] += "（指摘事項は取消し）"
     items = [[str(item), *answers.get(item.pk, ["", ""])] for item in items_of(audit)]
     findings = [
         [str(row.item or ""), row.text, _day(row.due_on), row.get_status_display()]

@@ -45,6 +45,7 @@ def view_audit(request: HttpRequest, pk: int) -> HttpResponse:
     context = {
         "audit": audit,
         "items": [(item, answers.get(item.pk)) for item in items_of(audit)],
+        "unsupported": services.unsupported_items(audit),
         "may": may,
         "steps": Progress(audit, audit.team, audit.found, request.user, may).steps(),
     }

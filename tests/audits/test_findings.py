@@ -10,7 +10,7 @@ from django.urls import reverse
 from django.utils import timezone
 
 from audits.independence import OwnDepartment
-from audits.models import AuditFinding, FindingStatus
+from audits.models import AuditFinding, FindingStatus, Reply
 from audits.services.findings import (
     ResultOpen,
     ResultStands,
@@ -18,11 +18,14 @@ from audits.services.findings import (
     confirm_improvement,
     edit_finding,
     move_finding_due,
+    withdraw_finding,
 )
+from audits.services.results import reopen_audit, settle_audit
+from audits.views.printouts import result_fragment
 from history.writing import SYSTEM
 from notices.models import Notice
 from organization.models import Role
-from tests.audits.factories import DUE_ON, HELD_ON, TODAY, AuditItemFactory, found, picture, planned, reported
+from tests.audits.factories import DUE_ON, HELD_ON, TODAY, AuditItemFactory, answered, found, picture, planned, reported
 from tests.incidents.pages import boxes, signed_in
 from tests.organization.factories import DepartmentFactory, person
 from tests.wards import shared
@@ -104,6 +107,48 @@ class TestAFinding:
             True,
             False,
         ]
+
+
+def _of_an_unmet_item():
+    audit, item = planned(), AuditItemFactory(mark="オ", text="安全管理措置を行っている")
+    person(Role.CLERK, audit.department)
+    answered(audit, オ="unmet")
+    finding = add_finding(audit, item=item, text="持出し簿がない", due_on=None, actor=SYSTEM, on=TODAY)
+    settle_audit(audit, actor=SYSTEM, on=TODAY)
+    return AuditFinding.objects.get(pk=finding.pk)
+
+
+class TestWithdrawing:
+    _rows, finding = shared(_of_an_unmet_item, scope="class")
+
+    def test_the_last_finding_of_an_item_takes_its_answer_along_and_what_was_sent_stays(self, finding):
+        office, page = signed_in(Role.OFFICE), reverse("withdraw_finding", args=[finding.pk])
+        sent = set(Notice.objects.values_list("pk", "text"))
+        typed = boxes(office, page) | {"reason": "別の部屋に保管されていたため。", "reply-asked": "1"}
+        for reply, field in [("", "reply"), ("unmet", "reply"), ("met", "evidence")]:
+            assert list(office.post(page, typed | {"reply": reply, "evidence": ""}).context["form"].errors) == [field]
+        assert office.post(page, typed | {"reply": "met", "evidence": "持出し簿を確認"}).status_code == 303
+        printed = result_fragment(finding.audit)
+        assert [words in printed for words in ("行っていない", "持出し簿がない", "簿を確認")] == [False, False, True]
+        now = set(Notice.objects.values_list("pk", "text"))
+        assert (sent < now, len(now - sent)) == (True, 1)
+
+    def test_without_an_answer_the_result_says_that_its_finding_is_withdrawn(self, finding):
+        office = signed_in(Role.OFFICE)
+        assert office.post(reverse("withdraw_finding", args=[finding.pk]), {"reason": "誤り"}).status_code == 303
+        assert finding.item.answers.get().reply == Reply.UNMET
+        assert "行っていない（指摘事項は取消し）" in result_fragment(finding.audit)
+        assert "確定を取り消して" in office.get(finding.audit.get_absolute_url()).text
+
+    def test_before_the_settling_only_the_last_finding_asks_and_an_open_form_notices_it(self, finding):
+        audit = reopen_audit(finding.audit, reason="追加のため", actor=SYSTEM, on=TODAY)
+        other = add_finding(audit, item=finding.item, text="施錠がない", due_on=None, actor=SYSTEM, on=TODAY)
+        office, page = signed_in(Role.OFFICE), reverse("withdraw_finding", args=[finding.pk])
+        assert list(office.get(page).context["form"].fields) == ["reason"]
+        withdraw_finding(other, reason="誤り", actor=SYSTEM, on=TODAY)
+        assert dict(office.get(page).context["form"].fields["reply"].choices).keys() == set(Reply.values)
+        assert office.post(page, {"reason": "誤り", "reply": "none"}).status_code == 303
+        assert (finding.item.answers.get().reply, finding.item.answers.get().audit.lock) == ("none", audit.lock + 1)
 
 
 def test_nothing_is_put_right_before_the_result_is_settled():

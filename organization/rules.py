@@ -155,14 +155,11 @@ def _is_granted_on(actor: Actor, action: str, row: Model) -> bool:
 
 def is_refused_by_state(actor: Actor, action: str, row: Model) -> bool:
     """Whether `actor` may do `action` on `row` in another state than its present one; asked after a refusal."""
-    condition = _union(actor, action, charges(actor, action), type(row), in_any_state=True)
+    held = charges(actor, action)
+    if any(RULES[action].grants[charge.role].scope is Scope.WARD for charge in held):
+        return True
+    condition = _union(actor, action, held, type(row), in_any_state=True)
     return type(row)._default_manager.filter(condition, pk=row.pk).exists()
-
-
-def only_stands_in(actor: Actor, action: str) -> bool:
-    """Whether `actor` has `action` only in place of a 課 without an account; no query."""
-    held = [] if isinstance(actor, SystemActor) else charges(actor, action)
-    return {RULES[action].grants[charge.role].scope for charge in held} == {Scope.UNSTAFFED}
 
 
 def allowed(actor: Actor, actions: Iterable[str], row: Model) -> set[str]:

@@ -21,6 +21,7 @@ from tests.disclosures.redaction.records import record
 from tests.disclosures.standing import again
 from tests.disclosures.steps import REASON, TITLE, answered, asked, documented, name_withheld
 from tests.incidents.pages import signed_in
+from tests.organization.factories import AssignmentFactory, DepartmentFactory, person
 from tests.registry.factories import registered_activity
 from tests.wards import shared
 from tests.writes import rolled_back
@@ -158,6 +159,17 @@ def test_a_draft_keeps_what_was_typed_and_attached_and_is_no_answer(referral, pd
     first = page.form.xpath("//input[@name='document-1-kept']/@value")[0]
     assert page.post(page.plain | document(1, kept=first)) == 303
     assert (Original.objects.get().opened("name"), waiting_files(), Referral.objects.get().draft) == ("記録.pdf", 0, "")
+
+
+def test_the_head_of_the_office_cannot_post_to_read_a_departments_draft(referral, pdf):
+    page = AnswerPage(referral)
+    assert page.post(document(1, originals=upload(pdf, "下書きの原本.pdf")) | {"draft": "1"}) == 303
+    head = person(Role.OFFICE)
+    AssignmentFactory(user=head, role=Role.HEAD, department=DepartmentFactory())
+    page.client.force_login(head)
+    for posted in ({"is_held-asked": "1"}, {"is_held-asked": "1", "draft": "1", "lock": "0"}, {}):
+        response = page.client.post(page.url, posted)
+        assert (response.status_code, "下書きの原本" in response.text) == (403, False)
 
 
 def test_a_colleagues_draft_is_not_overwritten_unseen(referral, pdf):

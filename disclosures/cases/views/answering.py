@@ -48,7 +48,9 @@ def row_of(rows: Iterable[Row], pk: int) -> Row:
 
 def admit(request: HttpRequest, action: str, row: Any) -> None:
     """What `find_open` does with a row that the user may see. Raises NotPermitted."""
-    if request.method != "POST" or not rules.may(request.user, action):
+    # A refused form shows what is stored, so only the row's state may be left for the service to refuse.
+    is_theirs = request.method == "POST" and rules.may(request.user, action)
+    if not (is_theirs and rules.is_refused_by_state(request.user, action, row)):
         rules.require(request.user, action, row)
     case = row if isinstance(row, DisclosureRequest) else row.case
     if case.erased_on is None and rules.may(request.user, "read_request_subject"):

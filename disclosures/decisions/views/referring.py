@@ -87,10 +87,7 @@ class ReferRequestView(AsksByDayView):
 
 class ReferralFormView(RequestFormView):
     def get_object(self) -> Any:
-        referral = _find(self.request, self.url_name, **self.kwargs)
-        if rules.only_stands_in(self.user, self.url_name):
-            rules.require(self.user, self.url_name, referral)
-        return referral
+        return _find(self.request, self.url_name, **self.kwargs)
 
     @property
     def subject(self) -> Any:

@@ -5,6 +5,7 @@ import smtplib
 
 from django.utils.encoding import force_str
 
+_TEMPORARY = range(400, 500)
 _PERMANENT = 500
 _ADDRESS_REFUSALS = (501, 550, 551, 552, 553)
 _ADDRESS_OR_HOST = re.compile(r"[\w.+'=-]+@[\w.-]*\w|\b[a-z][\w-]*(?:\.[\w-]+)+")
@@ -17,6 +18,24 @@ _UNKNOWN_USER = re.compile(
     r"(?:no such|unknown|invalid) (?:local )?(?:user|recipient|mailbox)"
     r"|(?:user|recipient|mailbox|account)\W+(?:is )?(?:unknown|not found|does not exist|doesn't exist)"
 )
+WANTS_TLS = re.compile(r"must (?:issue|use) .*tls|(?:tls|encryption)\b.*\b(?:required|first)|requires? .*tls")
+WANTS_SIGN_IN = re.compile(r"authentication (?:is )?required|not authenticated|must authenticate")
+REFUSES_RELAY = re.compile(r"relay.*\b(?:denied|not (?:permitted|allowed)|prohibited)|(?:unable to|not) relay")
+_FOR_GOOD = re.compile(r"(?<![\d.])5\.\d\.\d|access denied|sender address rejected")
+_FOR_NOW = re.compile(r"gr[ae]y.?list|temporar|later|rate limit|too many")
+
+
+def words_of(reply: str) -> str:
+    """Return the reply in lower case, without addresses and hosts, which may be called relay or sender."""
+    return _ADDRESS_OR_HOST.sub("", reply.lower())
+
+
+def is_temporary(error: OSError) -> bool:
+    """Servers also give a 4xx code for what only a changed setting mends, so that no mail is lost meanwhile."""
+    code, reply = reply_of(error)
+    words = words_of(reply)
+    is_lasting = any(pattern.search(words) for pattern in (WANTS_TLS, WANTS_SIGN_IN, REFUSES_RELAY, _FOR_GOOD))
+    return code in _TEMPORARY and (not is_lasting or bool(_FOR_NOW.search(words)))
 
 
 def reply_of(error: OSError) -> tuple[int, str]:
@@ -35,7 +54,7 @@ def blames_recipient(error: OSError, *, sender: str, recipient: str) -> bool:
     if code < _PERMANENT or not (is_at_recipient or isinstance(error, smtplib.SMTPDataError)):
         return False
     others_named = set(_ADDRESS_OR_HOST.findall(reply.lower())) - {recipient.lower()}
-    words = _ADDRESS_OR_HOST.sub("", reply.lower())
+    words = words_of(reply)
     if sender.lower() in others_named or _OF_SENDER.search(words):
         return False
     if _OF_RECIPIENT.search(words):

@@ -12,14 +12,13 @@ from django.db import Error
 from django.db.models import F
 
 from notices import delivery
-from notices.smtp_replies import reply_of
+from notices.smtp_replies import REFUSES_RELAY, WANTS_SIGN_IN, WANTS_TLS, is_temporary, words_of
 from notices.tasks import SUBJECT_START
 from operations.diagnosis import causes
 from operations.diagnosis.findings import Finding, warning
 from organization.models import User
 from organization.models.users import in_service
 
-_TEMPORARY = range(400, 500)  # reply codes
 _TEST_TEXT = "メールの設定を確認するためのテストメールです。対応は不要です。"
 _SIGN_IN = "利用者名とパスワード（EMAIL_HOST_USER、EMAIL_HOST_PASSWORD）"
 
@@ -86,7 +85,7 @@ def _undelivered(refusal: delivery.Undelivered) -> Finding:
 def _server_fault(failure: delivery.ServerFault) -> Finding:
     server = f"{settings.EMAIL_HOST}:{settings.EMAIL_PORT}"
     error = failure.__cause__
-    if isinstance(error, OSError) and reply_of(error)[0] in _TEMPORARY:
+    if isinstance(error, OSError) and is_temporary(error):
         return warning(
             f"メールサーバー（{server}）が、一時的に受付を拒否しています（{failure}）。お知らせのメールは、自動で再送します。"
             "時間をおいて再確認し、続く場合は、この応答をメールサーバーの管理者に伝えてください。"
@@ -96,7 +95,7 @@ def _server_fault(failure: delivery.ServerFault) -> Finding:
 
 def _remedy(failure: delivery.ServerFault) -> str:
     error = failure.__cause__
-    reply = str(failure).lower()
+    reply = words_of(str(failure))
     if isinstance(error, OSError) and not isinstance(error, smtplib.SMTPException):
         return causes.connection_cause(error, server="EMAIL_HOST、EMAIL_PORT", authority="EMAIL_CA_FILE")
     if error and isinstance(error.__context__, TimeoutError):
@@ -105,12 +104,12 @@ def _remedy(failure: delivery.ServerFault) -> str:
             "応答の遅いサーバーでは EMAIL_TIMEOUT を延ばしてください。"
         )
     # A server that wants TLS offers no AUTH before it.
-    wants_tls = "starttls" in reply or isinstance(error, smtplib.SMTPNotSupportedError)
+    wants_tls = "starttls" in reply or WANTS_TLS.search(reply) or isinstance(error, smtplib.SMTPNotSupportedError)
     if wants_tls and not (settings.EMAIL_USE_TLS or settings.EMAIL_USE_SSL):
         return "暗号化せずに接続しています。EMAIL_USE_TLS=true を設定してください。"
-    if isinstance(error, smtplib.SMTPAuthenticationError) or reply.startswith("530"):
+    if isinstance(error, smtplib.SMTPAuthenticationError) or reply.startswith("530") or WANTS_SIGN_IN.search(reply):
         return f"認証されていません。{_SIGN_IN}を確認してください。"
-    if isinstance(error, smtplib.SMTPSenderRefused) or "sender" in reply:
+    if (isinstance(error, smtplib.SMTPSenderRefused) or "sender" in reply) and not REFUSES_RELAY.search(reply):
         return "差出人が拒否されました。MAIL_FROM を確認してください。"
     if isinstance(failure, delivery.ServerUnavailable):
         return f"EMAIL_PORT、EMAIL_USE_TLS、EMAIL_USE_SSL と{_SIGN_IN}が、接続先に合うか確認してください。"

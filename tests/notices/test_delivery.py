@@ -120,6 +120,12 @@ def test_doctor_goes_as_far_as_the_recipient_names_the_cause_and_sends_nothing(s
         ("MAIL", "530 5.7.0 Must issue a STARTTLS command first", "EMAIL_USE_TLS=true"),
         ("RCPT", "530 Authentication required", "EMAIL_HOST_USER"),
         ("RCPT", "554 5.7.1 Relay access denied", "中継"),
+        ("MAIL", "451 5.7.3 STARTTLS is required", "EMAIL_USE_TLS=true"),
+        ("RCPT", "450 4.7.1 Session encryption is required", "EMAIL_USE_TLS=true"),
+        ("RCPT", "454 4.7.1 Relay access denied", "中継"),
+        ("MAIL", "451 Relaying not allowed", "中継"),
+        ("MAIL", "454 4.7.0 Authentication required", "認証されていません"),
+        ("RCPT", "450 4.1.8 Sender address rejected: Domain not found", "MAIL_FROM"),
         ("MAIL", "550 no", "MAIL_FROM"),
         ("RCPT", "554 no such user", "shuno@example.jp"),
     ]:
@@ -130,9 +136,15 @@ def test_doctor_goes_as_far_as_the_recipient_names_the_cause_and_sends_nothing(s
     assert (list(check_mail()), server.messages) == ([], [])
 
 
-def test_doctor_calls_a_4xx_reply_temporary(server, mailed):
-    for stage in ("MAIL", "RCPT"):
-        server.replies = {stage: "451 4.7.1 Sender greylisted"}
+def test_doctor_calls_a_4xx_reply_temporary_unless_it_names_a_setting(server, mailed):
+    for stage, reply in [
+        ("MAIL", "451 4.7.1 Sender greylisted"),
+        ("RCPT", "450 4.2.0 Sender address rejected: Greylisted"),
+        ("RCPT", "450 4.7.1 Relaying temporarily denied"),
+        ("MAIL", "454 4.7.0 TLS not available due to local problem"),
+        ("RCPT", "452 4.3.1 relay.example.jp: message rejected, insufficient storage"),
+    ]:
+        server.replies = {stage: reply}
         (finding,) = check_mail()
         assert ("一時的" in finding.message, "MAIL_FROM" in finding.message, finding.is_warning) == (True, False, True)
     (finding,) = check_mail("mihon@example.jp")

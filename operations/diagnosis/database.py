@@ -1,5 +1,6 @@
 """Checks of the database. All but `check_operation` also work on the tables of an earlier release."""
 
+import sqlite3
 from collections.abc import Iterator
 
 from django.conf import settings
@@ -24,6 +25,9 @@ _WAYS_OUT = {
     "password": "DATABASE_URL のパスワードを確認してください。",
     "does not exist": "createuser と createdb で、DATABASE_URL の利用者とデータベースを作成してください。",
 }
+# https://sqlite.org/wal.html#walresetbug: the release that mends it, and the backports by their series.
+_WAL_RESET_MENDED = (3, 51, 3)
+_WAL_RESET_BACKPORTS = {(3, 44): (3, 44, 6), (3, 50): (3, 50, 7)}
 
 
 def check_connection() -> Iterator[Finding]:
@@ -92,6 +96,18 @@ def check_clients() -> Iterator[Finding]:
     if not (clients.VERSIONS / f"{version}/bin/initdb").exists():
         hint = install_hint([f"postgresql-{version}"])
         yield warning(f"バックアップの試験的な復元（--rehearse）ができません。{hint}")
+
+
+def check_sqlite() -> Iterator[Finding]:
+    """The WAL-reset bug needs two connections that write at once, as the server's and the worker's do."""
+    version = sqlite3.sqlite_version_info
+    is_mended = version >= _WAL_RESET_BACKPORTS.get(version[:2], _WAL_RESET_MENDED)
+    if connection.vendor == "sqlite" and is_production() and not is_mended:
+        yield warning(
+            f"SQLite {'.'.join(map(str, version))} には、同時の書込みで、"
+            "ごくまれにデータベースが破損する不具合があります（WAL-reset bug。OS の配布元が修正済みの場合を除きます）。"
+            "PostgreSQL へ移すか（move_database）、SQLite を 3.51.3 以降に更新してください。"
+        )
 
 
 def check_keys() -> Iterator[Finding]:

@@ -51,6 +51,7 @@ def _basics(*, will_migrate: bool) -> list[Check]:
 
 INSTALLATION = [
     *_basics(will_migrate=False),
+    Check("sqlite", "SQLite の版（使用時）", database.check_sqlite),
     Check("static_files", "静的ファイル", machine.check_static_files),
     Check("operation", "一括処理、バックアップ、ディスク", database.check_operation, "tables"),
     Check("proxy", "プロキシ", connections.check_proxy),

@@ -1,6 +1,7 @@
 """`manage doctor`, the files of deploy/ for this installation, and the file of variables."""
 
 import json
+import sqlite3
 import ssl
 import subprocess
 import sys
@@ -18,7 +19,7 @@ from django.db import connection
 from nerima_privacy import cli
 from operations.deployment import system_files, variables
 from operations.deployment.system_files import NGINX, SystemFiles
-from operations.diagnosis import connections, database, machine
+from operations.diagnosis import connections, database, machine, report
 from tests.setup.ports import free_port
 
 FILES = SystemFiles(configured.BASE_DIR, is_installed=False)
@@ -70,6 +71,22 @@ def test_roles_with_too_many_and_too_few_rights_are_named():
         cursor.execute("SET LOCAL ROLE doctors_patient")
         assert messages(database.check_roles()) == ""
         assert "表の所有者" in messages(database.check_roles(will_migrate=True))
+
+
+@pytest.mark.only_on("sqlite")
+def test_an_sqlite_with_the_race_on_resetting_its_wal_is_a_warning_in_production(settings, monkeypatch):
+    (check,) = [one for one in report.INSTALLATION if one.code == "sqlite"]
+
+    def findings(version):
+        monkeypatch.setattr(sqlite3, "sqlite_version_info", version)
+        return list(check.run())
+
+    assert not findings((3, 40, 1))
+    settings.REFUSE_UNSAFE_START = True
+    for version in [(3, 40, 1), (3, 44, 5), (3, 46, 1), (3, 50, 6), (3, 51, 2)]:
+        (finding,) = findings(version)
+        assert (finding.is_warning, "3.51.3" in finding.message, "PostgreSQL" in finding.message) == (True, True, True)
+    assert not any(map(findings, [(3, 44, 6), (3, 50, 7), (3, 51, 3), (3, 53, 0)]))
 
 
 @pytest.mark.parametrize(("status", "named"), [(301, "X-Forwarded-Proto"), (400, "ALLOWED_HOSTS"), (502, "起動")])

@@ -26,7 +26,7 @@ from organization.admin_links import RowLinksAdmin
 from organization.module_fields import hide_settings
 from organization.row_history import readable_entries
 
-_MOST_WORDS = 50  # each is a condition, and SQLite limits the depth of an expression
+MOST_WORDS = 50  # each is a condition, and SQLite limits the depth of an expression
 
 
 def text_cell(label: str, text: Callable[[Any], str], ordering: str | None) -> Callable[[Model], str]:
@@ -88,8 +88,8 @@ class ReadOnlyAdmin(RowLinksAdmin):
         """Each word in narrow or wide letters."""
         found, search = queryset, partial(super().get_search_results, request, queryset)
         words = list(smart_split(search_term))
-        if len(words) > _MOST_WORDS:
-            self.message_user(request, f"検索できる語句は{_MOST_WORDS}語までです。語句を減らしてください。", "error")
+        if len(words) > MOST_WORDS:
+            self.message_user(request, f"検索できる語句は{MOST_WORDS}語までです。語句を減らしてください。", "error")
             return queryset.none(), False
         for word in words:
             found = found.filter(pk__in=reduce(or_, (search(one)[0] for one in spellings(word))).values("pk"))

@@ -8,11 +8,11 @@ from operator import attrgetter
 from django.db.models import Model, Q, QuerySet, TextField
 from django.db.models.fields.json import KT
 from django.db.models.functions import Cast
-from django.db.models.lookups import Contains, IContains, In
+from django.db.models.lookups import IContains, Regex
 from django.http import HttpRequest
 from django.utils.text import smart_split, unescape_string_literal
 
-from organization.admin_base import text_cell
+from organization.admin_base import MOST_WORDS, text_cell
 from registry.custom_fields.values import fields_of
 from registry.models import CustomField, FiledVersion
 from registry.models.custom_fields import defined_fields
@@ -76,11 +76,12 @@ class CustomFieldsAdmin(ListAdmin):
     def get_search_results(self, request: HttpRequest, queryset: QuerySet, search_term: str) -> tuple[QuerySet, bool]:
         found, has_duplicates = super().get_search_results(request, queryset, search_term)
         fields = defined_fields(self.model.REGISTER)
-        if not (fields and search_term.strip()):
+        words = list(smart_split(search_term))
+        if not (fields and 0 < len(words) <= MOST_WORDS):
             return found, has_duplicates
         # As in Django's own search, each word may stand in another field.
         every_word = Q()
-        for word in smart_split(search_term):
+        for word in words:
             standard, _ = super().get_search_results(request, queryset, word)
             anywhere = Q(pk__in=standard.values("pk"))
             for field in fields:
@@ -101,7 +102,5 @@ def _containing(field: CustomField, words: str) -> Q:
     if field.kind == CustomField.Kind.TEXT:
         return Q(IContains(stored, words))
     codes = [code for code, label in field.option_labels.items() if words in label]
-    condition = Q(In(stored, codes))
-    for code in codes:
-        condition |= Q(Contains(stored, f'"{code}"'))
-    return condition
+    # One condition for a field, not for each choice: SQLite limits the depth of an expression.
+    return Q(Regex(stored, f'(^|")({"|".join(codes)})("|$)')) if codes else Q()

@@ -235,6 +235,26 @@ def test_lists_and_the_admin_find_each_kind_of_value(kind, office):
     assert "溶解、焼却" in admin.get(reverse(f"{table}_change", args=[first.pk])).text
 
 
+@pytest.mark.both_engines
+def test_the_admin_searches_many_fields_whose_choices_all_contain_the_word(kind):
+    choices = [f"区分{number:03}" for number in range(1, 101)]
+    single = custom_field(kind.register, "種別", "single", choices)
+    fields = [custom_field(kind.register, f"分類{number}", "multiple", choices) for number in range(11)]
+    first = kind.registered(**{fields[-1].name: ["c1", "c100"]})
+    second = kind.registered(**{single.name: "c11"})
+    admin = browser(person(Role.OFFICE))
+    url = reverse(f"admin:{first._meta.app_label}_{first._meta.model_name}_changelist")
+    for words, expected in [
+        ("区分", {first, second}),
+        ("区分001", {first}),
+        ("区分011", {second}),
+        ("区分010", set()),
+        ("区分 " * 50, {first, second}),
+        ("区分 " * 1000, set()),
+    ]:
+        assert set(admin.get(url, {"q": words}).context["cl"].queryset) == expected, words[:20]
+
+
 def test_a_saved_list_outlasts_the_renaming_of_its_field(kind, office):
     _, field, _ = three_fields(kind.register)
     wanted = kind.registered(**{field.name: "c1"})

@@ -21,7 +21,7 @@ from councils.letters.obstacles import OUTDATED as LETTER_OUTDATED
 from councils.meetings import deadlines
 from councils.meetings.deadlines import AgendaDeadline
 from councils.meetings.discrepancies import discrepancies
-from councils.meetings.notices import has_other_items
+from councils.meetings.notices import agenda_difference
 from councils.meetings.services.convening import PAPER_KIND as NOTICE_KIND
 from councils.meetings.waiting import carried_key, proposal_key
 from councils.minutes.changes import outdated_headings
@@ -171,7 +171,7 @@ class MeetingsAhead(Secretariats):
             item.consultation is None or letters.has_letters(item) for item in unwritten.select_related("consultation")
         ):
             return False
-        return not has_other_items(meeting) and not agenda_changes(meeting)
+        return not agenda_difference(meeting) and not agenda_changes(meeting)
 
     def cancelled_items(self) -> QuerySet:
         cancelled = Meeting.objects.filter(status=MeetingStatus.CANCELLED, held_on__gte=self.day)

@@ -1,18 +1,55 @@
 """Compares an issued 開催通知 with the present agenda."""
 
+from operator import itemgetter
+from typing import Any
+
 from django.db.models import Exists, OuterRef, Subquery
 
-from councils.models import AgendaItem, Convocation, Meeting
+from councils.models import AgendaBlock, AgendaItem, Convocation, Meeting
+
+_OF_ITEM = ("is_removed", "block", "position", "title", "point", "is_public")
+_OF_BLOCK = ("position", "heading")
+Item = dict[str, Any]
 
 
-def has_other_items(meeting: Meeting) -> bool:
-    """Say whether an item was added or removed since the last notice. The trail has the agenda of that moment."""
+def agenda_difference(meeting: Meeting) -> str:
+    """Return a sentence if the last notice lists the agenda otherwise than a new one would; else an empty text."""
+    told, now = _told_and_present(meeting)
+    if {item["pk"] for item in told} != {item["pk"] for item in now}:
+        return "発出後に議題が追加または削除されました。"
+    if list(map(_place, told)) != list(map(_place, now)):
+        return "発出後に議題の順序が変更されました。通知の順序や番号と異なります。"
+    if list(map(_wording, told)) != list(map(_wording, now)):
+        return "発出後に議題の件名、区分の見出しまたは公開の別が変更されました。"
+    return ""
+
+
+def _told_and_present(meeting: Meeting) -> tuple[list[Item], list[Item]]:
+    """One query. The trail has the agenda of the moment of issue."""
     issues = Convocation.history.filter(meeting=meeting.pk, action="convene_meeting").order_by("-history_id")
     issued_at = Subquery(issues.values("history_date")[:1])
-    entries = AgendaItem.history.filter(id=OuterRef("pk"), history_date__lte=issued_at).order_by("-history_id")
-    items = meeting.items.filter(Exists(issues)).annotate(was_removed=Subquery(entries.values("is_removed")[:1]))
-    for is_removed, was_removed in items.values_list("is_removed", "was_removed"):
-        was_absent = was_removed is None or was_removed
-        if is_removed != was_absent:
-            return True
-    return False
+    items = AgendaItem.history.filter(id=OuterRef("pk"), history_date__lte=issued_at).order_by("-history_id")
+    # An item that has left its block is in another order anyway, so its present block will do.
+    blocks = AgendaBlock.history.filter(id=OuterRef("block"), history_date__lte=issued_at).order_by("-history_id")
+    past = {name: items.values(name) for name in _OF_ITEM}
+    past |= {f"block__{name}": blocks.values(name) for name in _OF_BLOCK}
+    told = {f"told_{name}": Subquery(entries[:1]) for name, entries in past.items()}
+    rows = list(meeting.items.filter(Exists(issues)).values("pk", *past, **told))
+    then = [{"pk": row["pk"]} | {name: row[f"told_{name}"] for name in past} for row in rows]
+    return _listed(then), _listed(rows)
+
+
+def _listed(items: list[Item]) -> list[Item]:
+    """Return the items in the agenda's order. What did not exist yet has nulls."""
+    standing = [item for item in items if item["is_removed"] is False]
+    standing.sort(key=itemgetter("block", "position", "pk"))
+    return sorted(standing, key=lambda item: item["block__position"] or 0)
+
+
+def _place(item: Item) -> tuple[int, int]:
+    return item["block"], item["pk"]
+
+
+def _wording(item: Item) -> tuple[object, ...]:
+    """A 論点 changes the printed title, whatever its words are."""
+    return item["block__heading"], item["title"], bool(item["point"]), item["is_public"]

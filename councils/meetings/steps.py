@@ -12,7 +12,7 @@ from common.publication import pending_note
 from common.wareki import format_date
 from councils.agenda.agenda import Part
 from councils.meetings.cards import Card, stages
-from councils.meetings.notices import has_other_items
+from councils.meetings.notices import agenda_difference
 from councils.meetings.quorum import members_present
 from councils.meetings.services import convening
 from councils.meetings.services.meetings import can_open_on
@@ -150,8 +150,8 @@ class MeetingSteps:
         if notice and notice.is_outdated and not self.has_opened:
             button = self._button("convene_meeting", "開催通知を再発出")
             return Step(title, note="発出後に日時または場所が変更されました。", links=links, button=button)
-        if notice and not self.has_opened and has_other_items(self.meeting):
-            note = "発出後に議題が追加または削除されました。委員に知らせるときは、再発出します。"
+        if notice and not self.has_opened and (difference := agenda_difference(self.meeting)):
+            note = f"{difference}委員に知らせるときは、再発出します。"
             button = self._button("convene_meeting", "開催通知を再発出")
             return Step(title, optional=True, note=note, links=links, button=button)
         return Step(title, done=True, note=f"{format_date(convened_on)}発出", links=links)

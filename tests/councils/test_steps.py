@@ -9,6 +9,7 @@ from django.utils import timezone
 from lxml import html
 
 from councils.agenda.services.agenda import put_on_agenda, remove_agenda_item
+from councils.meetings.notices import agenda_difference
 from councils.meetings.services.convening import convene_meeting
 from councils.meetings.services.outcomes import settle_items
 from councils.models import Convocation, Distribution, Meeting
@@ -182,6 +183,25 @@ def test_a_prepared_meeting_is_a_wait_until_its_agenda_changes(secretary, staff,
     remove_agenda_item(item, reason="取下げのため", actor=SYSTEM)
     assert not tasks(staff, "meetings")[0].is_awaited
     assert shown(secretary, coming)["notice"].step.button.label == "開催通知を再発出"
+
+
+def test_the_page_says_what_of_the_agenda_differs_from_the_notice_that_was_sent(secretary, coming):
+    first, second = (put_on_agenda(coming, proposal_in("accepted"), kind="report", actor=SYSTEM) for _ in range(2))
+    convene_meeting(coming, actor=SYSTEM)
+
+    def after(row, **values):
+        row.store_as(SYSTEM, action="edit_agenda_item", **values)
+        return agenda_difference(coming)
+
+    place, title = first.position, first.title
+    assert "順序" in after(first, position=second.position + 1)
+    step = shown(secretary, coming)["notice"].step
+    assert ("順序" in step.note, step.button.label) == (True, "開催通知を再発出")
+    assert after(first, position=place, presenter="別の課") == ""  # the notice prints no presenter
+    assert "件名" in after(first, title="別の件名")
+    assert "公開の別" in after(first, title=title, is_public=False, closed_ground="個人情報を含むため")
+    assert after(first, is_public=True, closed_ground="") == ""
+    assert "見出し" in after(first.block, heading="別の見出し")
 
 
 def test_a_request_for_a_paper_proposes_the_deadline_of_its_meeting(secretary, coming):

@@ -2,6 +2,7 @@
 
 import random
 from datetime import date
+from pathlib import Path
 
 import pytest
 
@@ -264,6 +265,33 @@ def test_a_bullet_under_a_numbered_item_is_none_unless_the_clerk_says_so():
     assert (first.words, second.words) == ("・甲計画（素案）について", "・今後の予定")
     assert len(parse(text, Answers({first.line: Role.ITEM})).items) == 3
     assert len(parse(minutes(agenda="1 報告事項\n・甲計画について\n・乙制度について")).items) == 2
+
+
+def test_a_subtitle_is_no_item_unless_the_clerk_says_so():
+    given = (Path(__file__).parent / "files/item-with-subtitle.txt").read_text()
+    subtitle = "防犯カメラの映像の保存期間について"
+    without = given.replace(f"    {subtitle}\n", "")
+    for text in [
+        given,
+        given.replace("  ", ""),  # as a Word document gives it
+        given.replace("1. ", "").replace("2. ", "").replace(subtitle, "保存期間の見直し"),
+        given.replace(subtitle, "～保存期間の見直し～"),
+        given.replace(subtitle, "（保存期間について）"),
+        without.replace("2. 運用状況の報告\n", f"2. 運用状況の報告\n　　{subtitle}\n"),
+        without.replace("1 答申案の確認\n", f"1 答申案の確認\n　{subtitle}\n"),
+    ]:
+        read = parse(text)
+        assert [item.title for item in read.items] == ["答申案の確認", "運用状況の報告"], text
+        assert [said.under.title for said in read.said] == ["答申案の確認", "運用状況の報告"], text
+        assert ["保存期間" in doubt.words for doubt in read.doubts if doubt.weight] == [True], text
+    assert asked(parse(given)) == [(11, Role.LEFT_OUT.label)]
+    assert len(parse(given, Answers({11: Role.ITEM})).items) == 3
+
+
+def test_an_unnumbered_title_at_the_end_of_a_numbered_agenda_is_an_item_and_a_question():
+    read = parse(minutes(agenda="（１）甲計画について\n乙制度について"))
+    assert [item.title for item in read.items] == ["甲計画について", "乙制度について"]
+    assert [doubt.words for doubt in read.doubts if doubt.weight] == ["乙制度について"]
 
 
 @pytest.mark.parametrize(

@@ -19,6 +19,7 @@ from councils.minutes.importing.shapes import (
 from councils.models import BlockKind
 
 HEADING = "見出しとして読みました。発言には含めません。"
+SUBTITLE = "上の議題の副題として読みました。議題には含めません。"
 _MARKER = re.compile(
     rf"(?:[【〔＜（(■○●◆]?(?:議題|議事|議案|案件|日程|(?:報告|審議|協議|諮問)事項|報告)\s*(?:第?\s*\d{{1,2}}\s*号?|[（(]\d{{1,2}}[）)])"
     r"[】〕＞）)]?\s*[.．：:]?|\d{1,2}(?:[.．、)）](?!\d)|\s|$)|[ア-ン][.．\s]"
@@ -40,6 +41,7 @@ _PRESENTER = re.compile(rf"[（(【]([^（）()【】]+{_UNIT})[）)】]$|(?:^|\
 _ANY_PRESENTER = re.compile(r"（([^（）]+)）\s*[―ー─－-]{2,}\s*$")
 _HANDOUT = re.compile(rf"[【（(]?資料\s*({_NUMBER})[】）)]?\s*[：:]?\s*(.*)")
 _ABOUT = re.compile(r"(?:について|の件|に関すること)。?(?:[（(【][^（(【]*[）)】])*$")
+_SET_OFF = re.compile(r"([～〜~―—─－-])[^。]*\w[^。]*\1|[（(][^（()）]+について[）)]")
 _SIMILAR = 0.7  # how much of two titles under one number is the same where one shortens the other
 
 
@@ -85,9 +87,25 @@ def is_bulleted_title(line: str) -> bool:
 
 def is_detail(bullet: str, above: str) -> bool:
     """Whether the line with a bullet is a part of the item `above`, which has a number."""
-    rest = without_marker(bullet)
-    is_its_own = block_of(bullet) or names_itself(bullet) or _HANDOUT.match(rest) or is_tail(rest)
-    return bool(marker_of(above)) and not (is_its_own or block_of(above) or _own_block(above))
+    return bool(marker_of(above)) and _may_belong_to(bullet, above)
+
+
+def _may_belong_to(line: str, above: str) -> bool:
+    rest = without_marker(line)
+    is_its_own = block_of(line) or names_itself(line) or _HANDOUT.match(rest) or is_tail(rest)
+    return not (is_its_own or block_of(above) or _own_block(above))
+
+
+def is_set_off(line: str) -> bool:
+    """「～保存期間の見直し～」, as a subtitle is written. 「―― 資料１に基づいて説明 ――」 tells what happened."""
+    return bool(_SET_OFF.fullmatch(line)) and not re.search("説明|資料|省略|異議|質疑", line)
+
+
+def may_be_subtitle(line: str, above: str) -> bool:
+    """Whether the line has no number and is no sentence, and the item `above` does not head a list of items."""
+    if _MARKER.match(line) or is_prose(line) or above.endswith(("事項", "案件")):
+        return False
+    return _may_belong_to(line, above)
 
 
 def fits_list(line: str, last: str, *, is_next_heading: bool) -> bool:

@@ -34,7 +34,8 @@ def read_minutes(source: Source, answers: Answers | None = None) -> MinutesText:
     """Raises NotMinutes for a file that has nothing of minutes; whatever else is missing is asked for."""
     answers = answers or Answers()
     doubts = list(source.doubts)
-    lines = propose([(number, answers.texts.get(number, text)) for number, text in source.lines], answers.roles, doubts)
+    corrected = [(number, answers.texts.get(number, text)) for number, text in source.lines]
+    lines = propose(source._replace(lines=corrected), answers.roles, doubts)
     parts: dict[Role, list[Line]] = defaultdict(list)
     for line in lines:
         parts[line.role].append(line)

@@ -13,7 +13,8 @@ from common.plausibility.neighbours import is_page_mark, running_key
 from councils.minutes.importing import agenda, attendees, papers, times
 from councils.minutes.importing.headings import Heading, ceremony_of, heading_of, is_title, title_of
 from councils.minutes.importing.roles import PEOPLE, SPEECH, Line, Role
-from councils.minutes.importing.shapes import BULLETS, NUMBERING, Doubt, Item, Lines, Weight, fold, is_prose
+from councils.minutes.importing.shapes import BULLETS, NUMBERING, Doubt, Item, Weight, fold, is_prose
+from councils.minutes.importing.source import Source
 from councils.minutes.importing.speakers import Speakers
 from councils.minutes.importing.speech import SpeechReader
 
@@ -33,9 +34,12 @@ _FITS = {
 }
 
 
-def propose(source: Lines, chosen: Mapping[int, Role], doubts: list[Doubt]) -> list[Line]:
+def propose(source: Source, chosen: Mapping[int, Role], doubts: list[Doubt]) -> list[Line]:
     """Every line with its role; a doubt for each that is left out, or whose role is a guess."""
-    lines = [Line(number, text, text, chosen.get(number, Role.LEFT_OUT), number in chosen) for number, text in source]
+    lines = [
+        Line(number, text, text, chosen.get(number, Role.LEFT_OUT), number in chosen, indent=source.indents[number])
+        for number, text in source.lines
+    ]
     kept = [line for line in lines if not (line.is_chosen and line.role == Role.LEFT_OUT)]
     for line in kept:
         if line.is_chosen:
@@ -187,6 +191,8 @@ class _Outline:
             elif self.section == Role.ITEM and self._is_detail(at):
                 question = "上の議題の細目として読みました。議題には含めません。"
                 self.doubts.append(Doubt(line.number, line.text, question, Weight.OPEN, (Role.ITEM,)))
+            elif self.section == Role.ITEM and (item := self._subtitled(at)):
+                self._read_subtitle(at, item)
             elif self._speaks(at) or not (self._continues(at, line) or self._recognizes(at, line)):
                 self._say(at) if self._begins_speech(at) else self._leave_open(line)
 
@@ -295,9 +301,39 @@ class _Outline:
         text = self.lines[at].text
         if not text.startswith(BULLETS) or is_prose(text) or self._is_turn(text):
             return False
-        items = (line.value for line in reversed(self.lines[:at]) if line.role == Role.ITEM)
-        above = next((item for item in items if agenda.marker_of(item) or agenda.block_of(item)), "")
-        return agenda.is_detail(text, above)
+        above = self._numbered_above(at)
+        return above is not None and agenda.is_detail(text, above.value)
+
+    def _numbered_above(self, at: int) -> Line | None:
+        items = (line for line in reversed(self.lines[:at]) if line.role == Role.ITEM)
+        return next((item for item in items if agenda.marker_of(item.value) or agenda.block_of(item.value)), None)
+
+    def _subtitled(self, at: int) -> Line | None:
+        """Return the item whose subtitle the line may be. In a list without numbers, only its look suggests that."""
+        text, above, item = self.lines[at].text, self.lines[at - 1], self._numbered_above(at)
+        last = above.value if above.role == Role.ITEM else ""
+        if item is None or agenda.block_of(item.value):
+            is_set_in = self.lines[at].indent > above.indent or agenda.is_set_off(text)
+            item = above if last and is_set_in else None
+        if item is None or not agenda.may_be_subtitle(text, item.value) or self._is_turn(text) or self._speaks(at):
+            return None
+        if (last and agenda.continues(last, text)) or ceremony_of(text) or agenda.item_named(text, self._items(at)):
+            return None
+        return item if agenda.is_set_off(text) or agenda.fits_list(text, last, is_next_heading=False) else None
+
+    def _read_subtitle(self, at: int, item: Line) -> None:
+        """Several such lines in a row, or one level with the last item, are rather items. Either way it asks."""
+        line, below = self.lines[at], self.lines[min(at + 1, len(self.lines) - 1)]
+        number, following = agenda.marker_of(item.value), agenda.marker_of(below.text)
+        is_between = bool(number and following and following.follows(number))
+        beside = [one for one in (self.lines[at - 1], below) if one not in (item, line) and one.indent == line.indent]
+        is_alone = not any(agenda.may_be_subtitle(one.text, item.value) for one in beside)
+        if agenda.is_set_off(line.text) or (is_alone and (is_between or line.indent > item.indent)):
+            self.doubts.append(Doubt(line.number, line.text, agenda.SUBTITLE, Weight.OPEN, (Role.ITEM,)))
+            return
+        self._take(line, Role.ITEM)
+        question = "番号がありませんが、議題として読みました。上の議題の副題であれば、除外してください。"
+        self.doubts.append(Doubt(line.number, line.text, question, Weight.OPEN, (Role.LEFT_OUT,)))
 
     def _continues(self, at: int, line: Line) -> bool:
         """Whether the line looks like what its section holds."""

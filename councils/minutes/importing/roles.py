@@ -57,6 +57,7 @@ class Line:
     role: Role = Role.LEFT_OUT
     is_chosen: bool = False
     stored: str = ""
+    indent: float = 0
 
 
 @dataclass

@@ -7,7 +7,7 @@ from common.limits import MAX_TEXT
 from common.tables.decoding import decode
 from common.tables.shapes import TableError
 from common.text import as_seen, without_radicals
-from councils.minutes.importing.shapes import Doubt, Lines, UnreadableFileError
+from councils.minutes.importing.shapes import Doubt, Lines, UnreadableFileError, width
 
 MOST_LINES = 20_000
 _WITH_BLANKS = 5  # times as many, counting the blank ones
@@ -21,11 +21,12 @@ _CONTROL = re.compile("[\x00-\x08\x0e-\x1f\x7f-\x84\x86-\x9f]")
 
 
 class Source(NamedTuple):
-    """`doubts`: about what the file holds beside its lines."""
+    """`doubts`: about what the file holds beside its lines. `indents`: the width of each line's leading blanks."""
 
     lines: Lines
     doubts: list[Doubt]
     encoding: str
+    indents: dict[int, float]
 
 
 def read_source(content: bytes) -> Source:
@@ -55,6 +56,7 @@ def split_lines(text: str) -> list[str]:
 def source_of(texts: list[str], doubts: list[Doubt], encoding: str = "") -> Source:
     """Numbered from 1, without the blank ones. Raises UnreadableFileError for too many, or one too long."""
     lines = []
+    indents = {}
     for number, text in enumerate(texts, 1):
         line, controls = _CONTROL.subn("", as_seen(text).replace("\x1a", ""))
         if len(line) > MAX_TEXT:
@@ -66,6 +68,7 @@ def source_of(texts: list[str], doubts: list[Doubt], encoding: str = "") -> Sour
             line = usual
         if line.strip():
             lines.append((number, line.strip()))
+            indents[number] = width(line.removesuffix(line.lstrip()).expandtabs())
         if len(lines) > MOST_LINES or number > MOST_LINES * _WITH_BLANKS:
             raise UnreadableFileError(f"{MOST_LINES:,}行を超えています。1回の会議ごとにファイルを分けてください。")
-    return Source(lines, doubts, encoding)
+    return Source(lines, doubts, encoding, indents)

@@ -172,11 +172,22 @@ class SpeechReader:
             return None
         if at and above.role == Role.ITEM and agenda.continues(above.value, text):
             return Role.ITEM
+        if at and above.role == Role.ITEM and self._is_subtitle(at):
+            self.doubts.append(Doubt(line.number, line.text, agenda.SUBTITLE, Weight.OPEN, (Role.ITEM,)))
+            return Role.HEADING
         is_first = not self.items and self.current is None and not re.search("意見|質疑", above.text)
         if (is_first or self.has_bulleted_items) and agenda.is_bulleted_title(text):
             self.has_bulleted_items = True
             return Role.ITEM
         return self._new_item(at, line, marker, stands_apart=stands_apart)
+
+    def _is_subtitle(self, at: int) -> bool:
+        """Whether it is set under the item's heading as one, or was left out of the agenda already."""
+        line, above = self.lines[at], self.lines[at - 1]
+        if not agenda.may_be_subtitle(line.value, above.value):
+            return False
+        is_repeated = any(one.role == Role.LEFT_OUT and one.text == line.text for one in self.lines[:at])
+        return is_repeated or (line.indent > above.indent and agenda.is_heading_of_item(line.value))
 
     def _new_item(self, at: int, line: Line, marker: agenda.Marker | None, *, stands_apart: bool) -> Role | None:
         text, above = line.value, self.lines[at - 1]

@@ -4,6 +4,7 @@ It is computed, never stored. A ruling counts here from its own day, so one agai
 What a ruling allows must wait until it is served (`effect.py`).
 """
 
+from copy import copy
 from dataclasses import dataclass, replace
 from datetime import date
 from typing import NamedTuple, cast
@@ -90,6 +91,22 @@ def in_force(outcome: Outcome, on: date = date.max) -> Decision:
     further = [one for one in rows if one.earlier_id == outcome.pk and one.revision != Revision.SUPPLEMENT]
     successor = next((one for one in reversed(further) if one.decided_on <= on), None)
     return replace(_as_ruled(outcome, on), successor=successor)
+
+
+def last_revision(outcome: Outcome, on: date = date.max) -> Outcome:
+    """Return the office's latest decision in its place, or the decision itself."""
+    while successor := in_force(outcome, on).successor:
+        outcome = successor
+    return outcome
+
+
+def revision_during(appeal: Appeal) -> Outcome | None:
+    """Return the decision that the office put in the place of the appealed one before the ruling."""
+    if (first := appeal.filed_against or appeal.outcome) is None:
+        return None
+    first.case = appeal.case
+    last = last_revision(first, appeal.ruled_on or date.max)
+    return None if last == first else last
 
 
 def _as_ruled(outcome: Outcome, on: date) -> Decision:
@@ -241,10 +258,33 @@ def changes(appeal: Appeal) -> tuple[list[str], list[str]]:
     """What the entered decision newly discloses and what it newly withholds, a line each."""
     if appeal.outcome is None or not appeal.new_kind:
         return [], []
-    showed, shows = kind_before(appeal) in SHOWING, appeal.new_kind in SHOWING
     documents = documents_of(appeal)
+    found = [document for document in documents if document.found_after_id == appeal.pk]
+    return _changes(appeal, appeal.new_kind, documents, found, parts_before(appeal), parts_after(appeal))
+
+
+def changes_by(revision: Outcome, appeal: Appeal) -> tuple[list[str], list[str]]:
+    """As `changes`, of the office's own decision that took the place of an earlier one and discloses something."""
+    if revision.earlier is None or revision.revision == Revision.SUPPLEMENT or revision.kind not in SHOWING:
+        return [], []
+    before, after = copy(appeal), copy(appeal)
+    before.outcome, after.outcome = revision.earlier, revision
+    before.outcome.case = appeal.case
+    # A replaced decision keeps copies of its documents' rows.
+    documents = {row.current_id or row.pk: row for row in documents_of(after)}
+    same = {row: documents.get(row.current_id or row.pk) for row in documents_of(before)}
+    found = [row for row in documents.values() if row not in same.values()]
+    parts = [part._replace(document=row) for part in parts_before(before) if (row := same.get(part.document))]
+    return _changes(before, revision.kind, list(documents.values()), found, parts, parts_before(after))
+
+
+def _changes(
+    appeal: Appeal, kind: str, documents: list[Document], found: list[Document], old: list[Part], new: list[Part]
+) -> tuple[list[str], list[str]]:
+    """`found`: those of the documents that the earlier decision lacked. `old`, `new`: what the two withhold."""
+    showed, shows = kind_before(appeal) in SHOWING, kind in SHOWING
     titles = {one.pk: one.opened("title") for one in documents}
-    partly = {part.document for part in parts_after(appeal)}
+    partly = {part.document for part in new}
     named = {
         document: titles[document.pk] + ("（開示しない部分を除く。）" if document in partly else "")
         for document in documents
@@ -252,9 +292,8 @@ def changes(appeal: Appeal) -> tuple[list[str], list[str]]:
     if showed == shows:
         if not shows:
             return [], []
-        found = [document for document in documents if document.found_after_id == appeal.pk]
-        before = _by_words(parts_before(appeal), titles)
-        after = _by_words([part for part in parts_after(appeal) if part.document not in found], titles)
+        before = _by_words(old, titles)
+        after = _by_words([part for part in new if part.document not in found], titles)
         # A third party can only win that more is withheld, the requester only that less is.
         if appeal.is_by_third_party:
             withheld, shown = _differences(after, before)

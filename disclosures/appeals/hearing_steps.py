@@ -2,6 +2,7 @@
 
 from collections.abc import Iterator
 
+from disclosures.appeals.decisions import revision_during
 from disclosures.appeals.events import BY_THE_BOARD, EVENT_WORDS
 from disclosures.appeals.proceedings import last_of, open_oral_hearing, owes_forwarding
 from disclosures.appeals.rules import parties_of
@@ -40,6 +41,10 @@ def wait_step(progress: Progress, appeal: Appeal, wait: AppealWait) -> Step:
         events = progress.links("確認する日を変更", "move_appeal_review", appeal.pk)
     events += progress.links("審査請求が取り下げられた", "withdraw_appeal", appeal.pk)
     facts = list(zip(labels, map(day_text, (wait.since, wait.until)), strict=True))
+    revision = revision_during(appeal) if wait.expected is Expected.REPORT else None
+    if revision and revision.decided_on >= wait.since:
+        advice = "諮問書に記載がないときは、通知書の写しを送付して審査会に知らせてください。"
+        facts.append(("決定の見直し", f"{day_text(revision.decided_on)}　{advice}"))
     return Step(title, button=button, wait=Wait(wait.expected.heading, wait.until, facts, events))
 
 

@@ -9,7 +9,7 @@ from typing import Any
 
 from common.wareki import format_date
 from disclosures.appeals import bundles, recitals, verdicts
-from disclosures.appeals.decisions import changes, kind_before, parts_after
+from disclosures.appeals.decisions import changes, kind_before, parts_after, revision_during
 from disclosures.appeals.proceedings import TIME_TO_REPLY, last_of
 from disclosures.appeals.rules import UPHOLDING, parties_of
 from disclosures.cases import related_rows
@@ -23,6 +23,7 @@ _MAIN = "ruling"
 # What the 審査庁 has written of the 裁決 itself (行政不服審査法第50条第1項), by the keys of the sections.
 _BODY = (_MAIN, "outline", "claim", "defence", "reason", "departure")
 _RECITALS = ("later", "course", "submissions", "again")
+ARGUING = (LetterKind.DEFENCE, LetterKind.CONSULTATION, LetterKind.RULING)
 _DISMISSALS: dict[str, str] = {
     Ruling.REJECTED: "本件審査請求を棄却する。",
     Ruling.INADMISSIBLE: "本件審査請求を却下する。",
@@ -36,8 +37,9 @@ def facts_of(letter: Letter, appeal: Appeal, person: Mapping[str, str]) -> dict[
     order, period = last_of(events, EventKind.ORDER), last_of(events, EventKind.PERIOD)
     is_unconsulted = letter.kind == LetterKind.CONSULTATION_TOLD and not appeal.consulted_on
     lifting = last_of(events, EventKind.STAY, EventKind.STAY_LIFTED)
+    names_parts = not letter.is_to_third_party
     return {
-        **(recitals.facts_of(appeal) if letter.kind == LetterKind.RULING else {}),
+        **(recitals.facts_of(appeal, names_parts=names_parts) if letter.kind == LetterKind.RULING else {}),
         **({"consulted_on": bundles.DAY_OF_CONSULTATION} if is_unconsulted else {}),
         "lift_reason": lifting.opened("note") if lifting and lifting.kind == EventKind.STAY_LIFTED else "",
         "data_subject": "" if letter.is_to_third_party else person.get("principal_name") or person.get("name", ""),
@@ -108,7 +110,7 @@ def proposed_reply_day(letter: Letter, day: date) -> date | None:
 def _argued(letter: Letter) -> str:
     """The 諮問 asks about the decision as the last 弁明書 has defended it."""
     defence = related_rows.last_issued(letter.case, LetterKind.DEFENCE, appeal=letter.appeal)
-    if defence is None:
+    if defence is None or _is_overtaken(defence, letter):
         return ""
     cited = f"{format_date(defence.paper_day)}付け{defence.number}の弁明書"
     return f"{cited}のとおり、実施機関はつぎのように考えるため。\n{section_of(defence, 'answer')}"
@@ -131,7 +133,7 @@ def add_changes(letter: Letter, sections: list[dict[str, Any]]) -> None:
 def copy_served(letter: Letter, sections: list[dict[str, Any]]) -> None:
     """A 裁決書 starts from the 弁明書. A further 謄本 is of the same 裁決, so it starts from the one served."""
     original = _served(letter)
-    served = _defence(letter) | original
+    served = _defence(letter, _texts({"sections": sections}).get("defence", "")) | original
     for one in sections:
         if one["key"] in _BODY:
             one["text"] = served.get(one["key"], one["text"])
@@ -140,9 +142,12 @@ def copy_served(letter: Letter, sections: list[dict[str, Any]]) -> None:
 
 
 def revision_cautions(letter: Letter) -> Iterator[str]:
-    argues = letter.kind in (LetterKind.DEFENCE, LetterKind.CONSULTATION, LetterKind.RULING)
-    if argues and letter.outcome and letter.outcome.is_replaced:
+    if letter.kind not in ARGUING or letter.appeal is None or letter.outcome is None:
+        return
+    if letter.outcome.is_replaced or letter.appeal.filed_against_id:
         yield "審査請求に係る決定は、見直されています。実施機関の主張が、見直し後の決定と合っているか確認してください。"
+    if letter.kind != LetterKind.DEFENCE and (defence := _last_defence(letter)) and _is_overtaken(defence, letter):
+        yield "見直しの前の弁明書の弁明は、転記していません。現在も当てはまる主張は、編集で追記してください。"
 
 
 def doubts(letter: Letter, words: Mapping[str, Any]) -> Iterator[str]:
@@ -194,13 +199,30 @@ def _texts(words: Mapping[str, Any]) -> dict[str, str]:
     return {one["key"]: one["text"] for one in words["sections"]}
 
 
-def _defence(letter: Letter) -> dict[str, str]:
-    """What the 実施機関 argued in the last 弁明書; a third party reads only what they were sent themselves."""
+def _last_defence(letter: Letter) -> Letter | None:
+    """A third party reads only the 弁明書 that they were sent themselves."""
+    last = partial(related_rows.last_issued, letter.case, LetterKind.DEFENCE, appeal=letter.appeal)
+    return last(party=letter.party) or (None if letter.is_to_third_party else last())
+
+
+def _is_overtaken(defence: Letter, letter: Letter) -> bool:
+    """Whether the 弁明書 is older than a revision, and so may argue for a part that has been opened since."""
+    revision = letter.appeal and revision_during(letter.appeal)
+    if not revision or revision.decided_on < defence.paper_day:
+        return False
+    # One of the same day is younger if it recites the revision.
+    recital = recitals.later_decisions(letter.appeal, names_parts=not defence.is_to_third_party)
+    return letters(recital) not in letters(section_of(defence, "reason"))
+
+
+def _defence(letter: Letter, drafted: str) -> dict[str, str]:
+    """What the 実施機関 argued in the last 弁明書. After a revision, its reasons give way to the `drafted` ones."""
     if letter.kind != LetterKind.RULING:
         return {}
-    last = partial(related_rows.last_issued, letter.case, LetterKind.DEFENCE, appeal=letter.appeal)
-    own = last(party=letter.party) or (None if letter.is_to_third_party else last())
-    texts = _texts(json.loads(own.opened("words"))) if own else {}
+    own = _last_defence(letter)
+    texts = _texts(json.loads(own.opened("words"))) if own and not _is_overtaken(own, letter) else {}
+    if letter.appeal and revision_during(letter.appeal):
+        texts["reason"] = drafted
     argued = "\n".join(filter(None, map(texts.get, ("reason", "plan", "answer"))))
     if not argued and letter.outcome and letter.outcome.is_replaced:  # the decision's own reason is given up
         argued = TO_FILL

@@ -6,7 +6,7 @@ from operator import itemgetter
 
 from common.wareki import format_date
 from disclosures.appeals import verdicts
-from disclosures.appeals.decisions import result_words
+from disclosures.appeals.decisions import changes_by, result_words
 from disclosures.appeals.rules import as_ruled, overturns, parties_of
 from disclosures.cases import related_rows
 from disclosures.kinds import RequestKind
@@ -35,13 +35,13 @@ _SUBMISSIONS: dict[str, str] = {
 _DECIDED_AGAIN = "取り消した部分については、実施機関がこの裁決の趣旨に従って改めて決定し、請求者に別に通知する。"
 
 
-def facts_of(appeal: Appeal) -> Mapping[str, str]:
+def facts_of(appeal: Appeal, *, names_parts: bool) -> Mapping[str, str]:
     """Return the texts by their placeholders. They read the same before and after the 決裁 of the ruling."""
     course = sorted(_course(appeal), key=itemgetter(0))
     return {
         "appeal_course": "\n".join(f"・{format_date(day)}　{sentence}" for day, sentence in course),
         "submissions": "\n".join(_submissions(appeal)),
-        "later_decisions": "\n".join(_later_decisions(appeal)),
+        "later_decisions": later_decisions(appeal, names_parts=names_parts),
         "consultation_name": _numbered("諮問", appeal.consultation_number),
         "report_name": _numbered("答申", appeal.report_number),
         "decided_again": _DECIDED_AGAIN if overturns(as_ruled(appeal)) else "",
@@ -72,8 +72,15 @@ def _submissions(appeal: Appeal) -> Iterator[str]:
             yield f"・{_SUBMISSIONS[event.kind]}（{format_date(event.happened_on)}）　{event.opened('note')}"
 
 
-def _later_decisions(appeal: Appeal) -> Iterator[str]:
-    """Name each decision that revised the appealed one during the appeal, or that ended the 不作為."""
+def later_decisions(appeal: Appeal, *, names_parts: bool) -> str:
+    """Name each decision that revised the appealed one during the appeal, or that ended the 不作為.
+
+    `names_parts`: with what each has opened or withheld, which a third party is not told.
+    """
+    return "\n".join(_later_decisions(appeal, names_parts))
+
+
+def _later_decisions(appeal: Appeal, names_parts: bool) -> Iterator[str]:
     revised = {appeal.filed_against_id or appeal.outcome_id}
     for outcome in related_rows.standing(appeal.case, "outcomes"):
         if outcome.earlier_id not in revised or outcome.kind in ENDINGS:
@@ -83,6 +90,9 @@ def _later_decisions(appeal: Appeal) -> Iterator[str]:
             result = result_words(outcome, outcome.kind)
             decision = f"{outcome.revision_words}（{result}）" if outcome.revision_words else f"「{result}」の決定"
             yield f"実施機関は、{format_date(outcome.decided_on)}に{decision}をした。"
+            shown, withheld = changes_by(outcome, appeal) if names_parts else ([], [])
+            yield from (f"・新たに開示した部分　{line}" for line in shown)
+            yield from (f"・新たに開示しないこととした部分　{line}" for line in withheld)
 
 
 def _upheld_decision(appeal: Appeal) -> str:

@@ -6,7 +6,7 @@ from copy import copy
 
 from django.core.exceptions import ValidationError
 
-from disclosures.appeals.decisions import Part, documents_of, in_force, kind_before, narrowed, parts_before
+from disclosures.appeals.decisions import Part, documents_of, kind_before, last_revision, narrowed, parts_before
 from disclosures.appeals.rules import UPHOLDING
 from disclosures.models import Appeal, Outcome, OutcomeKind, Ruling
 
@@ -31,8 +31,7 @@ def parts_at_issue(appeal: Appeal) -> list[Part]:
         return []
     outcome: Outcome = appeal.outcome
     appeal, outcome.case = copy(appeal), appeal.case
-    while successor := in_force(outcome).successor:
-        appeal.outcome = outcome = successor
+    appeal.outcome = outcome = last_revision(outcome)
     parts, kind = parts_before(appeal), kind_before(appeal)
     if kind != OutcomeKind.REFUSED:
         return parts if kind == OutcomeKind.PARTIAL else []

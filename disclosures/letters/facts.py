@@ -4,14 +4,22 @@ Everything here may be personal: it goes into the sealed words of a letter and n
 """
 
 from collections.abc import Iterable, Mapping
+from copy import copy
 from datetime import date
 
 from common import municipality
 from common.regime import Body, Regime
 from common.repeated_reads import reading_once
 from common.wareki import format_date
-from disclosures.appeals import agents, papers
-from disclosures.appeals.decisions import Decision, documents_of, in_force, parts_after, redecision_appealed
+from disclosures.appeals import agents, papers, recitals
+from disclosures.appeals.decisions import (
+    Decision,
+    documents_of,
+    in_force,
+    parts_after,
+    redecision_appealed,
+    revision_during,
+)
 from disclosures.appeals.rules import objectors, parties_of
 from disclosures.appeals.stays import Stay, last_day_to_apply, last_stay, stays_of
 from disclosures.cases import related_rows
@@ -82,6 +90,7 @@ def facts_of(letter: Letter, person: Mapping[str, str], *, names_pages: bool = T
         **_third_party(letter),
         **_appeal(letter, person, holders),
         **_after_ruling(letter, paged),
+        **_after_revision(letter, holders),
     }
 
 
@@ -277,6 +286,19 @@ def _after_ruling(letter: Letter, paged: Paged) -> Facts:
     if (decision := redecision_appealed(letter.appeal)) and decision.appeal:
         return _OVERTURNED | _new_decision(letter, decision.appeal, paged) | {"decided_on": _day(decision.decided_on)}
     return {}
+
+
+def _after_revision(letter: Letter, holders: Holders) -> Facts:
+    """The papers of an appeal give the reasons of the decision that holds now. Only a 裁決書 recites it elsewhere."""
+    if letter.appeal is None or letter.kind not in papers.ARGUING or not (revision := revision_during(letter.appeal)):
+        return {}
+    revised = copy(letter)
+    revised.outcome = revision
+    reason = _decision(revised, holders, _without_pages)["reason"]
+    if letter.kind == LetterKind.RULING:
+        return {"reason": reason}
+    recital = recitals.later_decisions(letter.appeal, names_parts=not letter.is_to_third_party)
+    return {"reason": f"{recital}\n見直し後の決定の理由は、つぎのとおりである。\n{reason}" if reason else recital}
 
 
 def _new_decision(letter: Letter, appeal: Appeal, paged: Paged) -> Facts:

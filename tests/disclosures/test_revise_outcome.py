@@ -18,13 +18,14 @@ from disclosures.cases.open_points import refusals
 from disclosures.cases.services.closing import awaited_executions, close_request, reopen_request
 from disclosures.deadlines.services.extending import extend_request, notify_mass
 from disclosures.decisions.services.deciding import AlreadySent, notify_outcome, remove_outcome, withdraw_request
-from disclosures.decisions.services.documents import Found
+from disclosures.decisions.services.documents import Found, Held
 from disclosures.decisions.services.referring import answer_referral, remove_referral
 from disclosures.decisions.services.revisions import abandon_revision, revise_outcome
 from disclosures.execution.recipients import Recipient
 from disclosures.execution.services import recipients, third_parties
 from disclosures.execution.services.executing import NotExecutable
 from disclosures.kinds import RequestKind
+from disclosures.letters.cautions import warnings_of
 from disclosures.letters.services import words_of
 from disclosures.models import Appeal, Outcome, OutcomeKind, Proves, RequestStatus, Revision, TermPolicy
 from disclosures.requesters.services.people import Proof
@@ -299,6 +300,49 @@ def test_a_ruling_binds_the_decision_as_it_was_changed_during_the_appeal(first):
         steps.executed(second, on=LATE)
     assert figures_of(2024)[2024].appeals == before
     assert reversals.undo_appeal_ruling(appeal, reason="誤り", actor=SYSTEM).outcome == first
+
+
+def test_the_papers_of_an_appeal_do_not_argue_for_a_part_that_was_opened_since(first, office):
+    (referral,) = steps.asked(received(), first.case.referrals.get().department)
+    view = Held("所見", "率直な記載が困難になるため。", ground())
+    steps.answered(referral, Found(TITLE, 3, [view, name_withheld()]))
+    outcome = sent(steps.decided(referral.case, PARTIAL)).outcome
+    appeal = course.file_appeal(outcome, filed_on=ON, claim="取消しを求める。", **BY)
+
+    def drafted(kind):
+        return letters.drafted(again(outcome.case), kind, LATE)
+
+    def defend(answer):
+        letters.issued(letters.edited(drafted("defence"), answer=answer))
+
+    def open_the_view():
+        further(steps.documented(again(revised(outcome)), Found(TITLE, 3, [name_withheld()])), PARTIAL)
+
+    def ruling(result):
+        course.report_appeal(appeal, reported_on=LATE, **BY)
+        course.rule_appeal(appeal, ruled_on=LATE, ruling=result, reason="理由", **BY)
+        return drafted("ruling")
+
+    opened = f"変更決定（部分開示）をした。\n・新たに開示した部分　{TITLE}：所見"
+    with rolled_back():
+        open_the_view()
+        defend("氏名は第三者の情報である。")
+        consultation = drafted("consultation")
+        assert (opened in letters.text(consultation, "reason"), "率直" in str(words_of(consultation))) == (True, False)
+        assert "氏名は第三者の情報である。" in letters.text(consultation, "why")
+        course.consult_appeal(appeal, consulted_on=LATE, number="1", **BY)
+        assert letters.text(ruling("rejected"), "defence").endswith("氏名は第三者の情報である。")
+    defend("所見は開示できない。")
+    course.consult_appeal(appeal, consulted_on=LATE, number="1", **BY)
+    open_the_view()
+    assert "審査会に知らせてください" in whole_page(office, outcome.case)
+    for result in ("rejected", "upheld"):
+        with rolled_back(result):
+            letter = ruling(result)
+            argued = letters.text(letter, "defence")
+            assert ("所見" in argued, steps.REASON in argued, TO_FILL in argued) == (False, True, False)
+            assert letters.text(letter, "later").endswith(opened)
+            assert any("転記していません" in one for one in warnings_of(letter, words_of(letter)))
 
 
 def test_a_change_after_a_ruling_starts_from_the_decision_that_followed_it(first):

@@ -63,8 +63,8 @@ class WithdrawFindingForm(ReasonForm):
 
     def arguments(self) -> dict[str, Any]:
         given = super().arguments()
-        reply, evidence = given.pop("reply", ""), given.pop("evidence", "")
-        return given | {"said": Said(reply, evidence) if reply else None}
+        said = Said(given.pop("reply", ""), given.pop("evidence", ""))
+        return given | {"said": said if said.reply else None}
 
 
 class ImprovementForm(LockedForm):

@@ -96,7 +96,8 @@ def replies_without_finding(audit: Audit) -> list[Reply]:
 
 
 def _answer_again(finding: AuditFinding, said: Said, reason: str, actor: Actor) -> None:
-    audit, answer = finding.audit, answer_resting_on(finding)
+    audit = finding.audit
+    answer = answer_resting_on(finding)
     if answer is None:
         raise DomainError("この監査項目の結果または指摘事項が、変更されています。ページを開き直してください。")
     if said.reply not in replies_without_finding(audit):

@@ -267,22 +267,32 @@ def changes_by(revision: Outcome, appeal: Appeal) -> tuple[list[str], list[str]]
     """As `changes`, of the office's own decision that took the place of an earlier one and discloses something."""
     if revision.earlier is None or revision.revision == Revision.SUPPLEMENT or revision.kind not in SHOWING:
         return [], []
-    before, after = copy(appeal), copy(appeal)
-    before.outcome, after.outcome = revision.earlier, revision
-    before.outcome.case = appeal.case
+    before = _as_against(revision.earlier, appeal)
+    after = _as_against(revision, appeal)
     # A replaced decision keeps copies of its documents' rows.
     documents = {row.current_id or row.pk: row for row in documents_of(after)}
-    same = {row: documents.get(row.current_id or row.pk) for row in documents_of(before)}
+    same: dict[Document | None, Document | None] = {
+        row: documents.get(row.current_id or row.pk) for row in documents_of(before)
+    }
     found = [row for row in documents.values() if row not in same.values()]
     parts = [part._replace(document=row) for part in parts_before(before) if (row := same.get(part.document))]
     return _changes(before, revision.kind, list(documents.values()), found, parts, parts_before(after))
+
+
+def _as_against(outcome: Outcome, appeal: Appeal) -> Appeal:
+    """Return a copy of the appeal, through which another decision's documents and parts are read."""
+    appeal = copy(appeal)
+    appeal.outcome = outcome
+    outcome.case = appeal.case
+    return appeal
 
 
 def _changes(
     appeal: Appeal, kind: str, documents: list[Document], found: list[Document], old: list[Part], new: list[Part]
 ) -> tuple[list[str], list[str]]:
     """`found`: those of the documents that the earlier decision lacked. `old`, `new`: what the two withhold."""
-    showed, shows = kind_before(appeal) in SHOWING, kind in SHOWING
+    showed = kind_before(appeal) in SHOWING
+    shows = kind in SHOWING
     titles = {one.pk: one.opened("title") for one in documents}
     partly = {part.document for part in new}
     named = {

@@ -207,8 +207,10 @@ def _last_defence(letter: Letter) -> Letter | None:
 
 def _is_overtaken(defence: Letter, letter: Letter) -> bool:
     """Whether the 弁明書 is older than a revision, and so may argue for a part that has been opened since."""
-    revision = letter.appeal and revision_during(letter.appeal)
-    if not revision or revision.decided_on < defence.paper_day:
+    if letter.appeal is None:
+        return False
+    revision = revision_during(letter.appeal)
+    if revision is None or revision.decided_on < defence.paper_day:
         return False
     # One of the same day is younger if it recites the revision.
     recital = recitals.later_decisions(letter.appeal, names_parts=not defence.is_to_third_party)

@@ -185,6 +185,7 @@ def test_a_prepared_meeting_is_a_wait_until_its_agenda_changes(secretary, staff,
     assert shown(secretary, coming)["notice"].step.button.label == "開催通知を再発出"
 
 
+@pytest.mark.both_engines
 def test_the_page_says_what_of_the_agenda_differs_from_the_notice_that_was_sent(secretary, coming):
     first, second = (put_on_agenda(coming, proposal_in("accepted"), kind="report", actor=SYSTEM) for _ in range(2))
     convene_meeting(coming, actor=SYSTEM)

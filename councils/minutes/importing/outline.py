@@ -310,7 +310,9 @@ class _Outline:
 
     def _subtitled(self, at: int) -> Line | None:
         """Return the item whose subtitle the line may be. In a list without numbers, only its look suggests that."""
-        text, above, item = self.lines[at].text, self.lines[at - 1], self._numbered_above(at)
+        text = self.lines[at].text
+        above = self.lines[at - 1]
+        item = self._numbered_above(at)
         last = above.value if above.role == Role.ITEM else ""
         if item is None or agenda.block_of(item.value):
             is_set_in = self.lines[at].indent > above.indent or agenda.is_set_off(text)
@@ -323,11 +325,15 @@ class _Outline:
 
     def _read_subtitle(self, at: int, item: Line) -> None:
         """Several such lines in a row, or one level with the last item, are rather items. Either way it asks."""
-        line, below = self.lines[at], self.lines[min(at + 1, len(self.lines) - 1)]
-        number, following = agenda.marker_of(item.value), agenda.marker_of(below.text)
+        line = self.lines[at]
+        below = self.lines[min(at + 1, len(self.lines) - 1)]
+        number = agenda.marker_of(item.value)
+        following = agenda.marker_of(below.text)
         is_between = bool(number and following and following.follows(number))
-        beside = [one for one in (self.lines[at - 1], below) if one not in (item, line) and one.indent == line.indent]
-        is_alone = not any(agenda.may_be_subtitle(one.text, item.value) for one in beside)
+        beside = [other for other in (self.lines[at - 1], below) if other not in (item, line)]
+        is_alone = not any(
+            other.indent == line.indent and agenda.may_be_subtitle(other.text, item.value) for other in beside
+        )
         if agenda.is_set_off(line.text) or (is_alone and (is_between or line.indent > item.indent)):
             self.doubts.append(Doubt(line.number, line.text, agenda.SUBTITLE, Weight.OPEN, (Role.ITEM,)))
             return

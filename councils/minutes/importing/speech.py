@@ -183,10 +183,11 @@ class SpeechReader:
 
     def _is_subtitle(self, at: int) -> bool:
         """Whether it is set under the item's heading as one, or was left out of the agenda already."""
-        line, above = self.lines[at], self.lines[at - 1]
+        line = self.lines[at]
+        above = self.lines[at - 1]
         if not agenda.may_be_subtitle(line.value, above.value):
             return False
-        is_repeated = any(one.role == Role.LEFT_OUT and one.text == line.text for one in self.lines[:at])
+        is_repeated = any(earlier.role == Role.LEFT_OUT and earlier.text == line.text for earlier in self.lines[:at])
         return is_repeated or (line.indent > above.indent and agenda.is_heading_of_item(line.value))
 
     def _new_item(self, at: int, line: Line, marker: agenda.Marker | None, *, stands_apart: bool) -> Role | None:

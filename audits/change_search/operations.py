@@ -138,7 +138,7 @@ class Operation:
 
     @property
     def other_labels(self) -> list[str]:
-        return [change.label for change in self._changes if change not in self.changes]
+        return [change.heading for change in self._changes if change not in self.changes]
 
     @property
     def reason(self) -> str:

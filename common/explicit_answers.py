@@ -52,6 +52,11 @@ def requires_answer(field: forms.Field) -> bool:
     return bool(getattr(field, "requires_answer", False))
 
 
+def waive_answer(field: forms.Field) -> None:
+    if requires_answer(field):
+        ask(field, required=False)
+
+
 def require_answers(form: forms.BaseForm) -> None:
     for name, field in form.fields.items():
         if requires_answer(field) and was_asked(form, name):

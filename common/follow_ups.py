@@ -11,8 +11,13 @@ from typing import Any, TypeVar
 
 from django import forms
 from django.core.exceptions import ValidationError
+from django.forms.boundfield import BoundField
+
+from common import explicit_answers
+from common.rows import RowsFormField, RowsWidget
 
 MOST_FOLLOW_UPS = 8  # the numbers that the stylesheet knows
+_TYPED_INTO = (forms.TextInput, forms.Textarea, forms.NumberInput, forms.EmailInput, forms.URLInput)
 
 FieldType = TypeVar("FieldType", bound=forms.Field)
 
@@ -59,8 +64,30 @@ class AskingRadios(AskingWidget, forms.RadioSelect):
 
 def keep_in_view_once_typed(field: forms.Field) -> None:
     """The stylesheet tells by a blank placeholder that a follow-up holds text, and then never hides it."""
-    if isinstance(field.widget, forms.TextInput | forms.Textarea):
+    if isinstance(field.widget, _TYPED_INTO):
         field.widget.attrs["placeholder"] = " "
+
+
+def is_typed(field: BoundField) -> bool:
+    """Return whether it was sent with a text, which has kept its follow-up in view."""
+    if isinstance(field.field, RowsFormField):
+        return any(row.get(column.name) for row in field.data for column in field.field.columns if not column.choices)
+    return isinstance(field.field.widget, _TYPED_INTO) and bool(field.data)
+
+
+def drop_answers(form: forms.BaseForm, fields: Iterable[BoundField]) -> None:
+    """Before validation: the page had hidden these fields, so they are read as if nothing were chosen."""
+    data = form.data.copy()  # type: ignore[attr-defined]
+    for field in fields:
+        widget = field.field.widget
+        if isinstance(widget, _TYPED_INTO):
+            continue
+        names = widget.input_names(field.html_name) if isinstance(widget, RowsWidget) else [field.html_name]
+        for name in names:
+            data.pop(name, None)
+        field.field.required = False
+        explicit_answers.waive_answer(field.field)
+    form.data = data
 
 
 @dataclass(frozen=True)

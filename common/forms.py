@@ -4,7 +4,10 @@ Django finds `JapaneseRenderer` by the setting FORM_RENDERER, so that Django's o
 get the same look; the messages with the field's own name need `WardForm` or `WardModelForm`.
 """
 
+import re
+import unicodedata
 from copy import copy
+from functools import partial
 from pathlib import Path
 from typing import Any
 
@@ -35,6 +38,10 @@ _UNFRAMED = (
     forms.HiddenInput,
 )
 _MARKUP = "{label}に、HTMLのタグ（{tag}）が入っています。文字だけを貼り付けてください。"
+_GROUPING_STOP = re.compile(r"[.。]\d{3}(?!\d)")
+_STOP_IN_NUMBER = (
+    "{label}に、ピリオド（.）が入っています。小数と区別できないため、桁を区切らずに入力してください。例：2000"
+)
 _CHOSEN = (forms.ChoiceField, forms.ModelChoiceField)
 
 
@@ -162,6 +169,7 @@ class WardFormMixin:
         limit_texts(self)
         explicit_answers.require_answers(self)  # type: ignore[arg-type]
         take_texts_as_seen(self)  # type: ignore[arg-type]  # the form that this is mixed into
+        refuse_grouping_stops(self)  # type: ignore[arg-type]
         super().full_clean()  # type: ignore[misc]  # the form that this is mixed into
         self._refuse_markup()
 
@@ -203,6 +211,26 @@ def take_texts_as_seen(form: forms.BaseForm) -> None:
         for key, text in texts.items():
             data[key] = text  # `update` would add to a QueryDict's values
         form.data = data
+
+
+def grouping_stop_fault(text: str, label: str) -> str:
+    """Return the message for a whole number that is typed like 「2.000」; empty for any other text."""
+    return _STOP_IN_NUMBER.format(label=label) if _GROUPING_STOP.search(unicodedata.normalize("NFKC", text)) else ""
+
+
+def refuse_grouping_stops(form: forms.BaseForm) -> None:
+    """Before validation. Django reads 「2.000」 as 2, while whoever typed it may have meant 2000."""
+    for name, field in form.fields.items():
+        if not isinstance(field, forms.IntegerField) or isinstance(field, forms.FloatField | forms.DecimalField):
+            continue
+        sent = form.data.get(form.add_prefix(name))
+        if isinstance(sent, str) and (fault := grouping_stop_fault(sent, str(field.label or name))):
+            field.error_messages["invalid"] = fault  # of 「1.450」, which never reaches a validator
+            field.validators = [partial(_refuse, fault)]
+
+
+def _refuse(message: str, value: object) -> None:
+    raise ValidationError(message, code="invalid")
 
 
 def _is_plain_text(widget: forms.Widget) -> bool:

@@ -19,7 +19,8 @@ from common.rows import RowsFormField
 
 Sent: TypeAlias = "MultiValueDict[str, Any]"
 FIELD = "field_labels"
-_UNSEEN = ("token", "lock", "version", "then", "buffered_as", "labels", "seen")  # how the names of hidden fields end
+# How the names of hidden fields end.
+_UNSEEN = ("token", "lock", "version", "then", "buffered_as", "labels", "seen", "-asked", "-group")
 _PIECE, _PIECES = 64 * 1024, 16  # a megabyte at each end of a body
 _PART = re.compile(r'^Content-Disposition: form-data; name="([^"]*)"\r\n\r\n(.*)', re.DOTALL | re.MULTILINE)
 

@@ -56,7 +56,8 @@ def refuse(form: forms.BaseForm, stale: StaleEdit) -> None:
     """Tell the bound `form` that somebody saved in between; the next attempt counts from what stands now."""
     form.add_error(None, str(stale))
     again: Any = form.data.copy()  # type: ignore[attr-defined]
-    again["lock"] = stale.current.lock  # type: ignore[attr-defined]
+    if hasattr(stale.current, "lock"):
+        again["lock"] = stale.current.lock
     form.data = again
 
 

@@ -14,12 +14,12 @@ from django.http import HttpRequest
 from django.utils.text import smart_split
 
 from common.formfields import WholeDateField
-from common.forms import take_texts_as_seen
+from common.forms import refuse_grouping_stops, take_texts_as_seen
 from common.last_days import LastDayForm, last_day_label, short_last_day
 from common.limits import limit_texts
 from common.templatetags.wording import wareki_dense
 from common.text import spellings
-from history import changes
+from history import changes, overwrites
 from organization import modules, rules
 from organization.admin_filters import SectionFilter
 from organization.admin_links import RowLinksAdmin
@@ -43,7 +43,9 @@ class _WithReason(forms.ModelForm):
 
 
 class _WithLimits(LastDayForm, forms.ModelForm):
-    """Every text has a limit, and what is off is hidden, as on the application's own pages."""
+    """Texts have a limit, what is off is hidden and a stale save is refused, as on the application's own pages."""
+
+    request: HttpRequest
 
     def __init__(self, *args: Any, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
@@ -53,7 +55,19 @@ class _WithLimits(LastDayForm, forms.ModelForm):
     def full_clean(self) -> None:
         limit_texts(self)
         take_texts_as_seen(self)
+        refuse_grouping_stops(self)
         super().full_clean()
+        if self.is_bound and self.instance.pk is not None and not self.errors:
+            self._refuse_lost_update()
+
+    def _refuse_lost_update(self) -> None:
+        """Here, because the admin cannot show a refusal of `save_model`. Its transaction keeps the row locked."""
+        type(self.instance)._base_manager.select_for_update().filter(pk=self.instance.pk).exists()
+        try:
+            with overwrites.guard(self.request, lambda row, name: name in self.fields):
+                overwrites.check(self.instance)
+        except overwrites.LostUpdate as conflict:
+            self.add_error(None, str(conflict))
 
 
 class ReadOnlyAdmin(RowLinksAdmin):
@@ -181,7 +195,8 @@ class ReferenceAdmin(ReadOnlyAdmin):
     def get_form(self, request: HttpRequest, obj: Any = None, **kwargs: Any) -> type[forms.ModelForm]:
         """With a box for the reason where a row that stands is changed: the ward's rules follow from these tables."""
         is_change = obj is not None and self.has_change_permission(request, obj)
-        kwargs["form"] = type(self.form.__name__, (*([_WithReason] if is_change else []), _WithLimits, self.form), {})
+        bases = (*([_WithReason] if is_change else []), _WithLimits, self.form)
+        kwargs["form"] = type(self.form.__name__, bases, {"request": request})
         return super().get_form(request, obj, **kwargs)
 
     def save_model(self, request: HttpRequest, obj: Any, form: Any, change: bool) -> None:

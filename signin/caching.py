@@ -1,7 +1,7 @@
 """The setting CACHES, "default": what every host must know for a while, in the database that they share.
 
-Which codes were used just now, how many were wrong, which tasks a user has seen. Django's own cache in the database
-would keep pickled objects: whoever can write to the database could then run programs on the hosts.
+Which codes were used just now, how many were wrong, which tasks a user has seen, where a press led. Django's own cache
+in the database would keep pickled objects: whoever can write to the database could then run programs on the hosts.
 """
 
 from datetime import UTC, datetime, timedelta

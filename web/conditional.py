@@ -6,7 +6,15 @@ from typing import cast
 
 from django.forms.boundfield import BoundField
 
-from common.follow_ups import MOST_FOLLOW_UPS, AskingRadios, AskingSelect, AskingWidget, keep_in_view_once_typed
+from common.follow_ups import (
+    MOST_FOLLOW_UPS,
+    AskingRadios,
+    AskingSelect,
+    AskingWidget,
+    drop_answers,
+    is_typed,
+    keep_in_view_once_typed,
+)
 from web.forms import CaseForm
 
 __all__ = ["AskingRadios", "AskingSelect", "ConditionalForm", "Group"]
@@ -23,10 +31,15 @@ class Group:
     hint: str
     after: str
     is_folded: bool
+    marker: str  # the name by which its page says that it showed the group only on demand
+
+    @property
+    def has_errors(self) -> bool:
+        return any(field.errors for field in self.fields)
 
 
 class ConditionalForm(CaseForm):
-    """A group with an error or a typed text is always shown, so nothing is sent unseen.
+    """A group with an error or a typed text is always shown. The choices of a group that was hidden are dropped.
 
     GROUPS       the key, the heading and the fields of each group
     GROUP_HINTS  by key, a sentence that the group shows; such a group needs no field
@@ -54,6 +67,24 @@ class ConditionalForm(CaseForm):
             asks[value] = f"{asks.get(value, '')} {number}".strip()
         widget.asks = asks
 
+    def full_clean(self) -> None:
+        if self.is_bound:
+            for number, (key, _, names) in enumerate(self.GROUPS, start=1):
+                fields = self._fields_of_group(names)
+                if self._marker(key) in self.data and not self._is_asked(number) and not any(map(is_typed, fields)):
+                    drop_answers(self, fields)
+        super().full_clean()
+
+    def _marker(self, key: str) -> str:
+        return self.add_prefix(f"{key}-group")
+
+    def _fields_of_group(self, names: Iterable[str]) -> list[BoundField]:
+        return [self[name] for name in names if name in self.fields and not self[name].is_hidden]
+
+    def _is_asked(self, number: int) -> bool:
+        questions = (field for field in self if isinstance(field.field.widget, AskingWidget))
+        return any(str(number) in field.field.widget.asks.get(str(field.data), "").split() for field in questions)
+
     def is_folded(self, key: str) -> bool:
         """Return whether the group is rare even after its choice, so that only its heading is shown."""
         return False
@@ -64,7 +95,7 @@ class ConditionalForm(CaseForm):
         in_view = {field.name for field in self.first_fields}
         groups = []
         for number, (key, heading, names) in enumerate(self.GROUPS, start=1):
-            fields = [self[name] for name in names if name in self.fields and not self[name].is_hidden]
+            fields = self._fields_of_group(names)
             for field in fields:
                 keep_in_view_once_typed(field.field)
             hint = self.GROUP_HINTS.get(key, "")
@@ -72,7 +103,7 @@ class ConditionalForm(CaseForm):
             if after not in in_view:
                 after = ""
             if fields or hint:
-                groups.append(Group(key, number, heading, fields, hint, after, self.is_folded(key)))
+                groups.append(Group(key, number, heading, fields, hint, after, self.is_folded(key), self._marker(key)))
         return groups
 
     @property

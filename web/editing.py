@@ -21,11 +21,14 @@ from django.views.generic.edit import FormMixin
 from common.municipality import localize
 from common.views import answer_form, go_to
 from common.wareki import format_date
-from history import conflicts
+from history import conflicts, overwrites, page_tokens
+from history.actions import Effect
 from history.errors import DomainError, StaleEdit, StalePage
 from history.once import AlreadySent
 from history.unchanged import held_rows
 from organization.permissions import RULES
+from organization.permissions.grants import EDITS
+from organization.permissions.saves import effect_of
 from web import page_versions
 from web.base import PageMixin
 from web.forms import StepForm
@@ -238,11 +241,39 @@ class FormStep(ServiceStep, FormMixin):
 
     def take(self, form: Any) -> Any:
         """`perform`, unless the page was outdated."""
-        with side_effects_as_message(self.request), page_versions.guard(self.request, self.get_shown_rows, self.route):
+        with (
+            side_effects_as_message(self.request),
+            page_versions.guard(self.request, self.get_shown_rows, self.route),
+            overwrites.guard(self.request, self.guarded_columns(form)),
+        ):
             result = self.perform(form)
         if isinstance(form, BaseForm) and form.is_multipart():
             warn_of_concealed_content(self.request)
         return result
+
+    def has_own_lock(self) -> bool:
+        """Whether the page has sent a lock or a version of what the step writes, which is then checked alone."""
+        sent = self.request.POST
+        return page_versions.is_sent(self.request, self.route) or any(name.endswith(_VERSIONS) for name in sent)
+
+    def guarded_columns(self, form: BaseForm) -> overwrites.IsGuarded:
+        """Say in which columns the step must not replace what somebody else has saved since its page was opened.
+
+        Those are the columns that have a field in the form, all those of a row that it edits, and all that a plain
+        save writes. What another step derives in further rows follows the latest save.
+        """
+        if self.has_own_lock() or not isinstance(form, BaseForm):
+            return lambda row, name: False
+        typed = {name.partition("-")[0] for name in form.fields}
+        rule = RULES.get(self.url_name)
+        only_saves = rule is not None and effect_of(self.url_name, rule) is Effect.SAVE
+        is_edit = bool(form.initial) or (rule is not None and rule.only is EDITS)
+
+        def is_guarded(row: Model, name: str) -> bool:
+            is_edited = only_saves or (is_edit and row == self.object)
+            return name in typed or (is_edited and not name.endswith(_BOOKKEEPING))
+
+        return is_guarded
 
     @contextmanager
     def refusals_in(self, form: BaseForm) -> Iterator[None]:
@@ -252,6 +283,10 @@ class FormStep(ServiceStep, FormMixin):
                 yield
             except StalePage as stale:
                 self.stale = stale
+            except overwrites.LostUpdate as conflict:
+                # The form was built from the rows as they are now. A field that opens empty says nothing of them.
+                differences = conflicts.refuse_form(form, conflict, conflicts.reopened(form, form.initial))
+                self.differences = [difference for difference in differences if difference.before]
             except StaleEdit as conflict:
                 self.differences = self.compare(form, conflict)
             except tuple(self.error_fields) as refusal:
@@ -269,7 +304,7 @@ class FormStep(ServiceStep, FormMixin):
         form = self.get_form()
         form.data = self.request.POST.copy()
         for name in form.fields.keys() & form.initial.keys():
-            if name.endswith(("lock", "version", "seen")) and form[name].is_hidden:
+            if name.endswith(_VERSIONS) and form[name].is_hidden:
                 form.data[name] = form.initial[name]
         form.is_valid()
         return form
@@ -332,5 +367,7 @@ class ServiceFormView(FormStep, ServiceView, generic.FormView):
         return answer_form(self.request, self.get_template_names()[0], context, invalid=invalid)
 
 
-_RENEWED = {"csrfmiddlewaretoken", page_versions.FIELD}
+_RENEWED = {"csrfmiddlewaretoken", page_tokens.FIELD, page_versions.FIELD}
+_VERSIONS = ("lock", "version", "seen")  # how the names of a form's own version fields end
+_BOOKKEEPING = ("lock", "digest", "position")  # how the names of columns end that follow from any save
 _OPTIONAL = {"initial", "prefix", "files"}  # left out when empty: some forms set their own

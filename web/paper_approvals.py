@@ -11,6 +11,7 @@ from django.utils.deprecation import MiddlewareMixin
 from common.formfields import WholeDateField
 from common.forms import WardForm
 from common.municipality import localize
+from history import page_tokens
 from organization.http import SignedInRequest
 from organization.paper_approvals import UNCONFIRMED, PaperApproval, PaperApprovalMissing
 from organization.permissions import RULES
@@ -67,7 +68,7 @@ class PaperApprovalMiddleware(MiddlewareMixin):
         form = PaperApprovalForm(request)
         if exception.problem and form.is_bound:
             form.ask(exception.problem)
-        own = {"csrfmiddlewaretoken", *form.fields}
+        own = {"csrfmiddlewaretoken", page_tokens.FIELD, *form.fields}
         fields = [(name, one) for name, values in request.POST.lists() for one in values if name not in own]
         context = {"form": form, "fields": fields, "step": localize(RULES[exception.action].label)}
         return render(request, "web/paper_approval.html", context, status=422)

@@ -139,6 +139,10 @@ class ChangeView(VersionView):
         form.fields["lock"] = IntegerField(widget=HiddenInput, required=False, initial=self.object.lock)
         return form
 
+    def has_own_lock(self) -> bool:
+        """The form's lock is that of the version in force, while a colleague's change is in the draft."""
+        return False
+
     def _ask_as_released(self, form: WardModelForm) -> None:
         pages = [] if self.is_released else pages_of(self.object)
         asked = [question for page in pages for question in page.questions if question.key not in REPEATED]

@@ -105,6 +105,7 @@ MIDDLEWARE = [
     "home.middleware.DomainErrorMiddleware",
     "web.paper_approvals.PaperApprovalMiddleware",
     "printing.in_use.LayoutsInUseMiddleware",
+    "web.second_presses.SecondPressMiddleware",
     "exchange.slow_requests.SlowRequestMiddleware",
     "axes.middleware.AxesMiddleware",
 ]
@@ -124,7 +125,7 @@ TEMPLATES = [
                 "django.contrib.messages.context_processors.messages",
                 "web.context_processors.shell",
             ],
-            "builtins": ["common.templatetags.wording"],
+            "builtins": ["common.templatetags.wording", "web.templatetags.tokens"],
         },
     },
 ]

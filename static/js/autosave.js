@@ -41,9 +41,11 @@ const show = (form, html) => {
 
 const post = async (form) => {
   if (form.dataset.sessionEnded) refreshToken(form);
+  const body = new FormData(form);
+  body.delete("page_token"); // a draft may arrive twice, so the server need not look for an earlier one
   const answer = await fetch(form.dataset.autosaveUrl, {
     method: "POST",
-    body: new FormData(form),
+    body,
     redirect: "manual",
     signal: AbortSignal.timeout(PATIENCE_MS),
     headers: { "HX-Request": "true" },

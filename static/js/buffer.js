@@ -1,7 +1,7 @@
-// buffer.js — a form[data-guard] with a long text keeps what is typed on the server, and offers it when it is opened again.
+// buffer.js — a form with a long text keeps what is typed on the server, and offers it when it is opened again.
 //
 // The server forgets it when it takes the form (signin.buffering). No text stays in the browser, which others use too.
-import { PATIENCE_MS, refreshToken, sendAfter } from "./guard.js";
+import { isWorthKeeping, leavesText, PATIENCE_MS, refreshToken, sendAfter } from "./guard.js";
 import { element, NOT_SAVED, RETRY_MS, savedNow } from "./saving.js";
 import { afterPause, typedBefore } from "./typing.js";
 
@@ -92,6 +92,7 @@ class FormBuffer {
   save() {
     clearTimeout(this.retry);
     if (this.form.dataset.sending) return;
+    this.isBehind = false;
     const fields = [...boxesOf(this.form)].map(([key, box]) => ({ key, label: labelOf(box), value: valueOf(box) }));
     this.send(JSON.stringify({ base: this.base, fields }), this.opening.value);
   }
@@ -138,27 +139,44 @@ class FormBuffer {
 }
 
 const pause = afterPause(1500, (buffer) => buffer.save());
-const watch = (form, seen) => {
+const targetOf = (form) => {
   const { pathname, search } = new URL(form.getAttribute("action") ?? "", location.href);
-  const target = pathname + search;
+  return pathname + search;
+};
+const watch = (form, seen) => {
+  const target = targetOf(form);
   const buffer = new FormBuffer(form, `${target}#${seen.filter((one) => one === target).length}`);
   seen.push(target);
   form.addEventListener("input", (event) => pause.typed(event, buffer));
   form.addEventListener("compositionstart", () => pause.composes(buffer));
   form.addEventListener("compositionend", () => pause.composed(buffer));
-  form.addEventListener("submit", () => {
+  form.addEventListener("submit", (event) => {
     pause.cancel(buffer);
+    buffer.opening.disabled = leavesText(event); // unless it is sent, the server does not forget the text
+    if (buffer.opening.disabled && buffer.isBehind) buffer.save();
+    buffer.isBehind = false;
     sessionStorage.setItem(buffer.address, buffer.opening.value);
   });
   form.addEventListener("unsent", () => buffer.save());
+  // Another button of the page does not wait for the pause in typing.
+  form.addEventListener("input", () => (buffer.isBehind = true));
+  window.addEventListener("submit", (event) => event.target !== form && buffer.isBehind && buffer.save(), true);
   // A form that came back with mistakes, or after a conflict, holds the newest text itself.
   const isRefused = form.matches(".outdated ~ form") || form.querySelector(".is-error, .summary-errors, [role=alert]");
   if (isRefused) buffer.opening.value = sessionStorage.getItem(buffer.address) ?? buffer.opening.value;
   else buffer.offerAll().catch(() => buffer.say("一時保存の有無を確認できませんでした。", "warn"));
   if (isRefused || typedBefore(form)) pause.composed(buffer);
 };
-const UNWATCHED = `form[data-guard]:not([data-autosave-url], :has([name=${FIELD}])):has(textarea)`;
-const watchAll = (seen = []) => document.querySelectorAll(UNWATCHED).forEach((form) => watch(form, seen));
+const UNWATCHED = `form:not([data-autosave-url], :has([name=${FIELD}])):has(textarea)`;
+const watchAll = (seen = []) =>
+  document.querySelectorAll(`${UNWATCHED}[data-guard]`).forEach((form) => watch(form, seen));
 watchAll();
+// A page may have many small forms, so these ask the server only once their text is entered.
+document.addEventListener("focusin", ({ target }) => {
+  const form = target.matches("textarea") ? target.form : null;
+  if (!form?.matches(UNWATCHED) || !isWorthKeeping(form)) return;
+  const forms = [...document.forms];
+  watch(form, forms.slice(0, forms.indexOf(form)).map(targetOf));
+});
 // A page that was updated in place has a new form.
 document.querySelector("main")?.addEventListener("htmx:afterSettle", ({ target }) => target.id === "main" && watchAll());

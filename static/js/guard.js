@@ -3,13 +3,18 @@
 // form[data-guard]   warns when the page is left with changes that are neither sent nor saved, and is sent only to a
 //                    server that answers: the browser's own error page would take the place of this one, with its text
 // form               waits where the network is away
-// form[method=post]  is sent once; its buttons rest until the answer comes (the server has its own token as well)
+// form[method=post]  is sent once; its buttons rest until the answer comes (the server has its own token as well).
+//                    A text that is typed into it warns too, also before another button replaces the page in place
+// button[data-takes] names the only text fields of its form that it saves; a text in the others warns
 
 import { typedBefore } from "./typing.js";
 
 const REST_MS = 15000; // an answer that is a download leaves this page open: its buttons must come back
 export const PATIENCE_MS = 10000; // a line that is cut somewhere on the way says nothing
 const UNSENT = "サーバーに接続できませんでした。入力した内容は残っています。";
+const WOULD_BE_LOST = "この画面に、保存していない入力があります。続けると、その入力は画面から消えます。続けますか。";
+const TEXT_BOX = "textarea[name]:not([hidden]), input[name]:is(:not([type]), [type=text], [type=number], [type=email])";
+const SECRET = "[type=password], [autocomplete=one-time-code]";
 const unsaved = new Set();
 const answered = new WeakSet(); // forms for which the server has just been asked
 const underWay = new WeakMap(); // form -> what has to reach the server before it
@@ -24,19 +29,47 @@ export const refreshToken = (form) => {
   if (cookie && field) field.value = cookie[1];
 };
 
-document.addEventListener("input", (event) => {
-  const form = event.target.form;
-  if (form?.hasAttribute("data-guard")) unsaved.add(form);
+// Not form.method, which a field named "method" would hide.
+const isPosted = (form) => form.getAttribute("method")?.toLowerCase() === "post";
+export const isWorthKeeping = (form) => isPosted(form) && !form.querySelector(SECRET);
+
+const holdsText = (form, except = []) => {
+  const isRefused = form.matches(".is-error, :has(.is-error)");
+  const boxes = [...form.elements].filter((one) => one.matches(TEXT_BOX) && !except.includes(one.name));
+  return boxes.some((box) => box.value.trim() && (isRefused || box.value !== box.defaultValue));
+};
+
+export const leavesText = ({ target, submitter }) =>
+  Boolean(submitter?.hasAttribute("data-takes")) && holdsText(target, submitter.dataset.takes.split(" "));
+
+const formsToLose = () =>
+  [...unsaved].filter((form) => form.isConnected && (form.hasAttribute("data-guard") || holdsText(form)));
+
+document.addEventListener("input", ({ target }) => {
+  const { form } = target;
+  if (form && (form.hasAttribute("data-guard") || (target.matches(TEXT_BOX) && isWorthKeeping(form)))) unsaved.add(form);
 });
 
 // A form that came back with mistakes holds text that is nowhere else; so does one that was typed into before this ran.
-for (const form of document.querySelectorAll("form[data-guard]")) {
-  if (form.querySelector(".is-error") || typedBefore(form)) unsaved.add(form);
+for (const form of [...document.forms].filter((one) => one.hasAttribute("data-guard") || isWorthKeeping(one))) {
+  if (form.matches(".is-error, :has(.is-error)") || typedBefore(form)) unsaved.add(form);
 }
 
 window.addEventListener("beforeunload", (event) => {
-  for (const form of unsaved) if (!form.isConnected) unsaved.delete(form);
-  if (unsaved.size) event.preventDefault();
+  if (!formsToLose().length) return;
+  event.preventDefault();
+  // Whoever stays has sent nothing: the pressed button must work again, and its own form is still unsaved.
+  for (const form of document.querySelectorAll("form[data-sending]:not([data-sign-out])")) {
+    wake(form);
+    if (holdsText(form)) unsaved.add(form);
+  }
+});
+
+document.addEventListener("htmx:confirm", (event) => {
+  const { elt, target, verb } = event.detail;
+  const own = elt.form ?? elt.closest("form");
+  const isLost = (form) => form !== own && target?.contains(form) && holdsText(form);
+  if (verb === "post" && formsToLose().some(isLost) && !confirm(WOULD_BE_LOST)) event.preventDefault();
 });
 
 const buttonsOf = (form) => [...form.elements].filter((element) => element.type === "submit");
@@ -96,10 +129,9 @@ window.addEventListener("submit", async (event) => {
 
 window.addEventListener("submit", (event) => {
   const form = event.target;
-  // Not form.method, which a field named "method" would hide.
-  if (form.getAttribute("method")?.toLowerCase() !== "post" || event.defaultPrevented) return;
+  if (!isPosted(form) || event.defaultPrevented) return;
   rest(form);
-  unsaved.delete(form);
+  if (!leavesText(event)) unsaved.delete(form);
   setTimeout(wake, REST_MS, form);
 });
 

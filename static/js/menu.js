@@ -12,7 +12,8 @@ document.addEventListener("keydown", (event) => {
 });
 
 document.addEventListener("click", (event) => {
-  for (const menu of open()) if (!menu.contains(event.target) || event.target.closest("a")) close(menu);
+  const path = event.composedPath(); // a button in the menu may have been replaced by now
+  for (const menu of open()) if (!path.includes(menu) || event.target.closest("a")) close(menu);
 });
 
 // In a low window the main menu scrolls: where one is stands in sight. Not by scrollIntoView, which moves where Tab begins.

@@ -1,11 +1,16 @@
 """A long text is there again after the window was closed, and gone once its form was taken."""
 
 import pytest
+from django.urls import reverse
 from playwright.sync_api import expect
 
+from councils.agenda.services.agenda import put_on_agenda
+from history.writing import SYSTEM
 from signin.models import FormBuffer
+from tests.councils.sittings import sitting, told
 from tests.e2e.filing import field, heading
 from tests.e2e.test_incident_case import SUMMARY, TITLE, day, report
+from tests.records.factories import accepted_under_the_act, draft
 
 SAVED = "分に一時保存"
 
@@ -77,3 +82,33 @@ def test_each_row_comes_back_to_its_place_though_something_else_was_typed_in_bet
     page.get_by_role("button", name="一時保存を復元").nth(1).click()
     expect(field(page, where[0])).to_have_value("はじめの請求")
     expect(page.get_by_role("combobox", name="書類").first.locator("option:checked")).to_have_text("運転免許証")
+
+
+def test_a_text_is_warned_of_and_offered_again_when_another_button_leaves_its_page(ward):
+    item = put_on_agenda(sitting(), accepted_under_the_act(draft()), kind="report", actor=SYSTEM)
+    told(item.meeting)
+    page, warnings = ward.window("shingikai"), []
+    page.on("dialog", lambda dialog: (warnings.append(dialog.type), dialog.accept()))
+
+    def type_press_and_restore(opener, name, button):
+        page.locator(opener).click()
+        page.locator(name).fill("書きかけの文")
+        with page.expect_navigation():
+            page.locator(button).first.dispatch_event("click")
+        ward.settle()
+        page.reload()
+        page.locator(opener).click()
+        page.locator(name).focus()
+        page.get_by_role("button", name="一時保存を復元").click()
+        expect(page.locator(name)).to_be_visible()
+        expect(page.locator(name)).to_have_value("書きかけの文")
+
+    page.goto(reverse("view_agenda", args=[item.meeting_id]))
+    type_press_and_restore("summary:has-text('論点を諮問する')", "[name=point]", "[name=item-down]")
+    assert warnings == ["beforeunload"]
+    page.goto(reverse("run_meeting", args=[item.meeting_id]))
+    warnings.clear()
+    page.locator("[name=items]").first.check()
+    page.locator("[name=at]").evaluate("box => (box.value = '10:30')")
+    type_press_and_restore("#settle summary", "[name=opinion]", "[data-takes]")
+    assert warnings == ["beforeunload"]

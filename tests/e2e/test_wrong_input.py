@@ -4,9 +4,9 @@ import pytest
 from playwright.sync_api import expect
 
 from records.filings.links import question_url
-from records.models import LinkageVersion, Paper, Proposal
+from records.models import Paper
 from tests.e2e.drafts import FILLED, collection_draft
-from tests.e2e.filing import COLLECTION_TITLE, field, unfolded
+from tests.e2e.filing import field, unfolded
 
 BUSINESS = "軽自動車税に関する業務"
 
@@ -57,23 +57,6 @@ def test_a_record_of_no_kind_is_refused(ward):
     page.goto(f"/proposals/{record.proposal_id}/records/new/")
     assert send(page, "追加") == 422
     expect_refusal(page, "記録票の種類", "記録票の種類を選択してください")
-
-
-def test_a_double_click_without_scripts_creates_one_file_and_one_sheet(ward):
-    before = Proposal.objects.count()
-    sheets = LinkageVersion.objects.count()
-    page = ward.window("shuno-tanto", java_script_enabled=False)
-    page.goto("/proposals/new/")
-    field(page, "件名").fill(COLLECTION_TITLE)
-    page.get_by_role("button", name="作成して次へ").dblclick()
-    page.wait_for_url("**/records/new/")
-    page.get_by_label("電算結合記録票").check()
-    page.get_by_label(BUSINESS).check()
-    page.get_by_role("button", name="追加").dblclick()
-    page.wait_for_url("**/questions/purpose/")
-    ward.settle()
-    assert Proposal.objects.count() == before + 1
-    assert LinkageVersion.objects.count() == sheets + 1
 
 
 def test_a_file_too_large_is_named_before_it_is_sent_and_what_was_typed_stays(ward, tmp_path):

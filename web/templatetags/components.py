@@ -8,7 +8,6 @@ from urllib.parse import urlsplit
 from django import template
 from django.forms import BaseForm
 from django.template import Context
-from django.template.defaulttags import CsrfTokenNode
 from django.urls import Resolver404, reverse
 from django.utils import timezone
 from django.utils.html import format_html, format_html_join
@@ -24,6 +23,7 @@ from web import page_versions, step_rows
 from web.columns import Column
 from web.routes import Route, may_follow
 from web.steps import Button, Step
+from web.templatetags.tokens import csrf_token
 
 register = template.Library()
 
@@ -104,7 +104,7 @@ def _label(label: Any, icon: str, about: Any) -> SafeString:
 
 def _post_form(context: Context, url: str, label: SafeString, css: str, mark: str) -> SafeString:
     form = '<form method="post" action="{}">{}{}<button class="btn {}" type="submit">{}</button>{}</form>'
-    return format_html(form, url, CsrfTokenNode().render(context), version_field(context, url), css, label, mark)
+    return format_html(form, url, csrf_token(context), version_field(context, url), css, label, mark)
 
 
 @register.simple_tag(takes_context=True)

@@ -3,11 +3,9 @@
 Django reads which migrations are missing and then applies them; a second one beside it would apply them again.
 """
 
-import fcntl
 import gc
-import os
-from collections.abc import Callable, Iterator
-from contextlib import contextmanager
+from collections.abc import Callable
+from contextlib import AbstractContextManager
 from pathlib import Path
 from typing import Any
 
@@ -18,6 +16,7 @@ from django.db.migrations import Migration
 from django.db.models.signals import pre_migrate
 
 from common.initial_schema import create_initial_schema
+from common.locks import advisory_lock, file_lock
 
 _SPECIAL_RUNS = ("app_label", "fake", "fake_initial", "plan", "check_unapplied", "prune")
 _LOCK = 4_207_135_902  # any number that no other advisory lock of the database has
@@ -54,21 +53,7 @@ class Command(migrate.Command):
                 self._progress(f"{self._plan.index(migration) + 1}/{len(self._plan)} {migration}")
 
 
-@contextmanager
-def _alone(database: BaseDatabaseWrapper) -> Iterator[None]:
-    """The lock ends with the block or with the process, however that ends."""
+def _alone(database: BaseDatabaseWrapper) -> AbstractContextManager[None]:
     if database.vendor == "postgresql":
-        with database.cursor() as cursor:
-            cursor.execute("SELECT pg_advisory_lock(%s)", [_LOCK])
-        try:
-            yield
-        finally:
-            with database.cursor() as cursor:
-                cursor.execute("SELECT pg_advisory_unlock(%s)", [_LOCK])
-        return
-    folder = os.open(Path(database.settings_dict["NAME"]).parent, os.O_RDONLY)
-    try:
-        fcntl.flock(folder, fcntl.LOCK_EX)
-        yield
-    finally:
-        os.close(folder)
+        return advisory_lock(database, _LOCK)
+    return file_lock(Path(database.settings_dict["NAME"]).parent)

@@ -25,6 +25,7 @@ from councils.minutes.services.utterances import move_utterance
 from councils.minutes.sheets import CODE
 from councils.models import Minutes, MinutesCorrection, MinutesStatus, Utterance
 from dispatches.views.mixins import ask_approval
+from history import overwrites
 from organization import rules
 from organization.http import SignedInRequest
 from organization.models import User
@@ -55,7 +56,8 @@ def save_minutes(request: SignedInRequest, pk: int) -> HttpResponse:
     form = MinutesEditorForm(request.POST, minutes=minutes, page=request.GET.get("page"))
     if form.is_valid():
         with refusals_in(form):
-            added = minutes_editing.save_minutes(minutes, actor=request.user, **form.arguments())
+            with overwrites.guard(request, lambda row, name: name == "explainer"):  # the form merges all else
+                added = minutes_editing.save_minutes(minutes, actor=request.user, **form.arguments())
             minutes.refresh_from_db()
             return go_to(request, _go_on(request, form, added, has_doubts=_report(request, form, added)))
     return _page(request, minutes, form)

@@ -8,7 +8,7 @@ from typing import Any
 from django import forms
 
 from common.explicit_answers import ask, was_asked
-from common.follow_ups import AskingRadios
+from common.follow_ups import AskingRadios, AskingSelect
 from common.regime import Regime
 from common.wareki import format_date
 from disclosures.cases import related_rows
@@ -102,6 +102,7 @@ class DecideRequestForm(ScopeForm, ConditionalForm):
         label="開示の根拠",
         required=False,
         choices=[("", "該当しない"), *SpecialBasis.choices],
+        widget=AskingSelect,
         help_text="先に第三者への意見照会が必要です（法第86条第2項）。",
     )
     unheard = forms.ChoiceField(
@@ -138,6 +139,7 @@ class DecideRequestForm(ScopeForm, ConditionalForm):
         self._fold_rare_kinds(words)
         self.reveal("kind", "wishes", SHOWING)
         self.reveal("kind", "reason", words.keys() - SHOWING)
+        self.reveal("basis", "reason", SpecialBasis.values)  # it stands behind the group, so request.css shows that
         self.reveal("kind", "titles", [OutcomeKind.REFUSED])
         self.reveal("kind", "absent", WITHHOLDING)
         self.reveal("kind", "transfer", [OutcomeKind.TRANSFERRED])

@@ -7,6 +7,7 @@ from typing import Any
 from django import forms
 from django.core.exceptions import ValidationError
 
+from common.forms import grouping_stop_fault
 from common.rows import MOST_ROWS, Column, RowsFormField
 from disclosures.appeals import searches
 from disclosures.cases import related_rows
@@ -162,6 +163,8 @@ class AnswerReferralForm(DocumentsForm):
 
 
 def _number(text: str, words: str, most: int) -> int:
+    if fault := grouping_stop_fault(text, f"「{words}」"):
+        raise ValidationError(fault)
     plain = unicodedata.normalize("NFKC", text).strip().removesuffix("枚")
     if not plain.isascii() or not plain.isdecimal() or not 1 <= int(plain[:9]) <= most:
         raise ValidationError(f"「{words}」は、1から{most:,}までの数で入力してください。")

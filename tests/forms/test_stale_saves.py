@@ -1,0 +1,90 @@
+"""A form without a lock notices what was saved after it was opened. test_every_served_form.py tries all forms."""
+
+import pytest
+from django.urls import reverse
+
+from councils.agenda.lawful import POINT_GROUNDS
+from councils.agenda.services.agenda import add_item
+from councils.agenda.services.points import consult_on_point
+from councils.minutes.drafting import ward_side_of
+from councils.minutes.services.minutes import begin_minutes
+from councils.models import Consultation
+from disclosures.models import Phrase
+from history.writing import SYSTEM
+from organization.models import Role
+from tests.councils.test_points import POINT, reported_filing
+from tests.disclosures.factories import ground, reference
+from tests.forms.served import Served, form_at
+from tests.organization.factories import person
+from tests.visiting import Page, Visitor
+from tests.wards import shared
+from tests.writes import nothing_written, rolled_back
+
+pytestmark = [pytest.mark.django_db, pytest.mark.both_engines]
+CONFLICT = "他の利用者がこの内容を保存しました"
+REASON = {"change_reason": "見本"}
+
+_rows, item = shared(lambda: consult_on_point(reported_filing(), point=POINT, actor=SYSTEM))
+
+
+def two_tabs(role, url, label=""):
+    visitor = Visitor(person(role))
+    return form_at(visitor, url, label), form_at(visitor, url, label)
+
+
+def came_back(served, response):
+    """Return the same form on the page of a refusal."""
+    page = Page(served.page.url, response)
+    button = page.root.xpath("//main//*[@name='_save'] | //main//form//button[contains(@class, 'btn-p')]")[0]
+    return Served(served.visitor, page, button)
+
+
+def test_an_older_tab_of_the_admin_does_not_enable_a_leaver_again():
+    leaver = person(Role.CLERK)
+    first, second = two_tabs(Role.ADMIN, reverse("admin:organization_user_change", args=[leaver.pk]))
+    assert first.send(REASON | {"is_active": []}).status_code == 302
+    mistaken = came_back(second, second.send({"email": "mihon@example.jp"}))  # it lacks the reason
+    with nothing_written():
+        refusal = mistaken.send(REASON)
+    assert [words for words in (CONFLICT, "有効「いいえ」", "mihon@example.jp") if words not in refusal.text] == []
+    assert came_back(second, refusal).send({"is_active": []}).status_code == 302
+    leaver.refresh_from_db()
+    assert (leaver.is_active, leaver.email) == (False, "mihon@example.jp")
+
+
+def test_a_released_post_replaces_a_phrase_as_before():
+    phrase = reference(Phrase, ground=ground(), title="見本", text="はじめの文")
+    first, second = two_tabs(Role.OFFICE, reverse("admin:disclosures_phrase_change", args=[phrase.pk]))
+    first.send(REASON | {"text": "先の文"})
+    assert "先の文" in second.send(REASON | {"text": "後の文"}).text
+    assert second.send(REASON | {"text": "後の文"}, without=("page_token",)).status_code == 302
+    assert Phrase.objects.get().text == "後の文"
+
+
+def test_a_ground_is_replaced_only_after_both_versions_were_shown(item):
+    first, second = two_tabs(Role.SECRETARIAT, reverse("choose_ground", args=[item.pk]))
+    theirs, ours = POINT_GROUNDS[:2]
+    first.send({"ground": theirs})
+    with rolled_back("the same value"):
+        assert second.send({"ground": theirs}).status_code == 303
+    with nothing_written():
+        refusal = second.send({"ground": ours})
+    assert refusal.status_code == 422
+    assert [(one.before, one.after) for one in refusal.context["differences"]] == [(theirs, ours)]
+    assert came_back(second, refusal).send().status_code == 303
+    assert Consultation.objects.get().ground == ours
+
+
+def test_the_explainers_of_two_items_merge_and_those_of_one_conflict(item):
+    meeting, other = item.meeting, add_item(item.block, title="別の諮問", actor=SYSTEM)
+    minutes = begin_minutes(meeting, actor=SYSTEM)
+    for url, label in ((reverse("name_ward_side", args=[meeting.pk]), ""), (minutes.get_absolute_url(), "保存")):
+        with rolled_back(url):
+            first, second = two_tabs(Role.SECRETARIAT, url, label)
+            first.send({f"explainer-{item.pk}": "収納係長"})
+            with nothing_written():
+                refusal = second.send({f"explainer-{item.pk}": "税務係長"})
+            assert [words for words in (CONFLICT, "収納係長", "税務係長") if words not in refusal.text] == []
+            assert second.send({f"explainer-{other.pk}": "税務係長"}).status_code == 303
+            assert set(meeting.items.values_list("explainer", flat=True)) == {"収納係長", "税務係長"}
+            assert set(ward_side_of(meeting)) == {"収納係長", "税務係長"}

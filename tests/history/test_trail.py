@@ -47,6 +47,7 @@ ALLOWED_WRITES = {
     "signin/caching.py": {"bulk_create"},  # SharedNote is not tracked; one upsert instead of an UPDATE and an INSERT
     "audits/trail/indexing.py": {"bulk_create"},  # IndexedChange, exempt above
     "audits/trail/erasures.py": {"bulk_update"},  # the same
+    "audits/trail/grouping.py": {"bulk_update"},  # the same
     "exchange/applying.py": {"bulk_create", "update"},  # ImportRow and ImportSheetPart, exempt above
     "history/bulk.py": {"bulk_create"},  # leaves the history rows itself
     "notices/services.py": {"update"},  # Notice, exempt above

@@ -38,6 +38,8 @@ _BOUNDS = """
     records.OutsourcingVersion.continues_from records.OutsourcingVersion.contract_from
     records.OutsourcingVersion.ends_on records.OutsourcingVersion.period_from records.Partner.succeeded_on
     records.ProvisionVersion.applied_on records.ProvisionVersion.continues_from records.ProvisionVersion.ends_on
+    records.OutOfPurposeUseVersion.period_began records.OutsourcingVersion.period_began
+    records.ProvisionVersion.period_began
     records.ProvisionVersion.period_from records.RenewalLine.starts_on records.RenewalLine.ends_on
     records.SurveyRow.starts_on registry.ActivityVersion.started_on safeguards.LogReview.first_day
     safeguards.LogReview.last_day safeguards.SafeguardPlan.logs_from registry.ActivityVersion.starts_on

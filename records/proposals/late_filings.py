@@ -35,9 +35,11 @@ class LateFiling:
     @property
     def words(self) -> str:
         """What the mark means."""
+        are_changes = all(record.is_change for record in self.records)
+        start, deed = ("変更する日", "変更") if are_changes else ("開始日", "開始")
         if self.proposal.status in _UNFILED:
-            return "開始日が本日より前のため、事後届出になります。"
-        return f"提出日（{format_date(filed_on(self.proposal))}）より前に開始しています。"
+            return f"{start}が本日より前のため、事後届出になります。"
+        return f"提出日（{format_date(filed_on(self.proposal))}）より前に{deed}しています。"
 
     @property
     def lines(self) -> list[str]:

@@ -29,6 +29,7 @@ from registry.misfits.shapes import (
     Answer,
     Beginning,
     Breach,
+    Changes,
     Implies,
     Open,
     SensitiveItems,
@@ -162,8 +163,9 @@ register(RecordRelation, LINKAGE, "within-outsourcing", Within(_CARRIER, to_the_
 
 _ITEMS = [(OUTSOURCING, ["items"]), (LINKAGE, ["provided_items", "received_items"]), (PROVISION, ["items"])]
 for _kind, _fields in _ITEMS:
-    _changes = Q() if _kind is LINKAGE else ~Q(change_kind=ChangeKind.RENEWAL)
-    register(RecordRelation, _kind, "among-items", AmongAlsoAdded(_fields, _ACTIVITY, "items", RECENT, _changes))
+    _no_renewal = Q() if _kind is LINKAGE else ~Q(change_kind=ChangeKind.RENEWAL)
+    _changes = Changes(_kind.model.objects.filter(_no_renewal), _kind.identity, RECENT)
+    register(RecordRelation, _kind, "among-items", AmongAlsoAdded(_fields, _ACTIVITY, "items", _changes))
 register(RecordRelation, PROVISION, "among-kinds", Among(["kinds"], _ACTIVITY, "item_kinds"))
 register(RecordRelation, OUT_OF_PURPOSE, "among-kinds", Among(["kinds"], _PROVIDER, "item_kinds"))
 _PROVISIONS = replace(_records(PROVISION, "pk", ACTIVITIES_OF_FILE.there), condition=ACTIVITIES_OF_FILE.condition)

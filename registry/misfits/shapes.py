@@ -10,7 +10,7 @@ from functools import reduce
 from operator import or_
 from typing import NamedTuple
 
-from django.db.models import Exists, F, OuterRef, Q
+from django.db.models import Exists, F, OuterRef, Q, QuerySet
 
 from common.wareki import format_date
 from history.versions import in_force_on
@@ -135,45 +135,61 @@ class Among(Shape):
         return Breach(row, words, sorted(dropped), since, cause)
 
 
-class AmongAlsoAdded(Among):
-    """As `Among`, and the source has each item that a row among `changes` added within `recent`."""
+class Changes(NamedTuple):
+    """The versions of a register that may add an item, and for how long such an item is asked for."""
 
-    def __init__(self, fields: Sequence[str], source: Source, of: str, recent: timedelta, changes: Q) -> None:
+    versions: QuerySet
+    identity: str
+    recent: timedelta
+
+
+class AmongAlsoAdded(Among):
+    """As `Among`, and the source has each item that a recent change added and the entry still holds."""
+
+    def __init__(self, fields: Sequence[str], source: Source, of: str, changes: Changes) -> None:
         super().__init__(fields, source, of)
-        self.recent = recent
-        self.changes = changes & Q(replaces__isnull=False)
+        self.changes = changes.versions.filter(replaces__isnull=False).order_by()
+        self.identity, self.recent = changes.identity, changes.recent
 
     def suspects(self, day: date) -> Q:
         differs = reduce(or_, (~Q((name, F(f"replaces__{name}"))) for name in self.columns))
-        return super().suspects(day) | Q(differs, self.changes, valid_from__gt=day - self.recent)
+        changed = self.changes.filter(differs, valid_from__gt=day - self.recent).values(self.identity)
+        return super().suspects(day) | Q((f"{self.identity}__in", changed))
 
     def breaches(self, rows: Sequence[Version], reading: Reading) -> Iterator[Breach]:
         dropped = {breach.row: breach for breach in super().breaches(rows, reading)}
         yield from dropped.values()
-        changes = [row for row in rows if row not in dropped and row.valid_from > reading.day - self.recent]
-        added = self._added(changes)
-        for row, entries in zip(
-            added, reading.entries(self.source, list(added), [self.of]) if added else (), strict=True
-        ):
+        recent = [row for row in rows if row not in dropped and row.valid_from > reading.day - self.recent]
+        added = self._added(recent, reading) if recent else {}
+        if not added:
+            return
+        for row, entries in zip(added, reading.entries(self.source, list(added), [self.of]), strict=True):
             for source in (versions[-1] for versions in entries):
                 present = _text(source, self.of, getattr(source, self.of))
                 if present.strip() and (missing := [item for item in added[row] if item not in present]):
                     where = f"{self.source.named(source)}の{_label(source, self.of)}"
                     words = f"変更で追加した{quoted(missing)}が、{where}にありません。"
-                    yield Breach(row, words, sorted(missing), row.valid_from, lacking=source)
+                    since = min(added[row][item] for item in missing)
+                    yield Breach(row, words, sorted(missing), since, lacking=source)
 
-    def _added(self, rows: Sequence[Version]) -> dict[Version, list[str]]:
-        if not rows:
-            return {}
+    def _added(self, rows: Sequence[Version], reading: Reading) -> dict[Version, dict[str, date]]:
+        """By row, each added item with its first day. An undecided change answers only for what it adds itself."""
+        decided = {row.serializable_value(self.identity): row for row in rows if row not in reading.pending}
+        by_key = {row.pk: row for row in rows}
+        earlier = Q((f"{self.identity}__in", decided), valid_from__gt=reading.day - self.recent)
         former = [f"replaces__{name}" for name in self.columns]
-        changes = type(rows[0]).objects.filter(self.changes, pk__in=[row.pk for row in rows])
-        before = {pk: " ".join(texts) for pk, *texts in changes.values_list("pk", *former)}
-        added = {}
-        for row in rows:
-            had = unicodedata.normalize("NFKC", before.get(row.pk, ""))
+        changes = self.changes.filter(earlier | Q(pk__in=by_key)).order_by("valid_from")
+        added: dict[Version, dict[str, date]] = defaultdict(dict)
+        for change in changes.values("pk", self.identity, "valid_from", *self.columns, *former):
+            row = by_key.get(change["pk"]) or decided[change[self.identity]]
+            had, got = (
+                unicodedata.normalize("NFKC", " ".join(change[name] for name in names))
+                for names in (former, self.columns)
+            )
             own = " ".join(_BRACKET.sub(" ", _text(row, name, getattr(row, name))) for name in self.columns)
-            if had and (items := [item for item in _items(own) if item not in had]):
-                added[row] = items
+            for item in _items(own):
+                if had.strip() and item in got and item not in had:
+                    added[row][item] = change["valid_from"] or row.valid_from
         return added
 
 

@@ -153,7 +153,12 @@ def test_an_added_item_that_the_activity_lacks_is_a_finding():
     record = running(items="氏名、年齢", activity_number="9004-07", activity_name=activity.name)
     draft, sheet = change(record, "items", items="1氏名、2年齢、3電話番号、4口座番号", **CATEGORIES)
     assert "変更で追加した「口座番号」が、" in words_of(sheet.root.xpath("//*[@data-foreseen]")[0])
-    accept(draft.proposal)
+    (widened,) = accept(draft.proposal)
+    later, sheet = change(widened, "work", SOON + timedelta(days=7), work="別の作業")
+    assert "変更で追加した" not in sheet.response.text
+    accept(later.proposal)
+    history = clerk_of(record.proposal).open(reverse("proposal_history", args=[draft.proposal_id])).response
+    assert history.context["entries"][0].action_label == "後の版の受理"
 
     def owed():
         found = queries.of_departments(None, SOON, SYSTEM)

@@ -97,11 +97,21 @@ def _with_last_words(entries: list[changes.Entry]) -> list[changes.Entry]:
     return kept
 
 
+def _with_cut_offs_named(entries: list[changes.Entry]) -> list[changes.Entry]:
+    """A later filing ends this one's sheet, and its step must not read as a step of this one."""
+    return [
+        replace(entry, action_label=f"後の版の{entry.action_label}")
+        if [change.label for change in entry.changes] == ["失効日"]
+        else entry
+        for entry in entries
+    ]
+
+
 def proposal_history(request: HttpRequest, pk: int) -> HttpResponse:
     """案件の履歴: of the file and of every sheet in it."""
     proposal = rules.find(PROPOSALS, request.user, "proposal_history", pk=pk)
     subjects = trail_subjects(proposal)
-    entries = _with_last_words(changes.entries(subjects, subjects))
+    entries = _with_cut_offs_named(_with_last_words(changes.entries(subjects, subjects)))
     may_restore = rules.may_on(request.user, "edit_proposal", proposal)
     removed = [(kind_of(record), record) for record in proposal.removed_records()] if may_restore else []
     context = {"proposal": proposal, "entries": entries, "removed": removed}

@@ -10,7 +10,7 @@ import re
 from collections import Counter
 from collections.abc import Iterator, Sequence
 from difflib import SequenceMatcher
-from itertools import groupby, product
+from itertools import groupby, pairwise, product
 from typing import NamedTuple
 
 from django.utils.html import escape
@@ -83,7 +83,7 @@ def removed_items(text: str, baseline: str) -> list[str]:
     """Return the items that a list has lost. Of prose, return what went without anything in its place."""
     pieces = compare(text, baseline)
     found = []
-    for run, following in zip(pieces, [*pieces[1:], Run("", False)], strict=True):
+    for run, following in pairwise([*pieces, Run("", False)]):
         if run.is_gone and run.changed and (_is_list(text, baseline) or not following.changed):
             found.append(run.text.strip() + _BRACKETS.get(_left_open(run.text), ""))
     return found

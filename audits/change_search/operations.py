@@ -22,6 +22,7 @@ _CONTRACT = OutsourcingVersion._meta.label_lower
 _SHEETS = {kind.model._meta.label_lower: kind.label for kind in KINDS.values()}
 _VERSIONS = {*_SHEETS, ActivityVersion._meta.label_lower, PersonalFileVersion._meta.label_lower}
 _SHOWN = 2
+_STRUCK_OUT = ("取消し", "はい")
 
 
 @dataclass
@@ -29,6 +30,7 @@ class _Record:
     """The rows that an operation wrote about one record."""
 
     rows: list[IndexedChange]
+    is_found: bool
 
     @property
     def first(self) -> IndexedChange:
@@ -46,11 +48,20 @@ class _Record:
     def has_moved(self) -> bool:
         return not self.first.is_creation and any(change.label == STATE and change.before for change in self.changes)
 
+    @property
+    def name(self) -> str:
+        return display.subject(self.first.register, self.first.subject_label)
+
+    @property
+    def is_struck_out(self) -> bool:
+        return [(change.label, change.after) for change in self.changes] == [_STRUCK_OUT]
+
     def weight(self) -> tuple[bool, ...]:
         """The heaviest record names the operation."""
         return (
             not actions.is_accessory(self.main.action),
             self.has_moved and self.first.register == _PROPOSAL,
+            self.is_found,
             self.has_moved,
             self.first.register in _VERSIONS,
             bool(self.changes) and not self.first.is_creation,
@@ -59,18 +70,35 @@ class _Record:
 
 
 class Operation:
-    """`rows` are oldest first. Of a very large operation they are only the first of `size`."""
+    """`rows` are those that the search found, oldest first; of a very large operation only the first of `size`.
 
-    def __init__(self, rows: Sequence[IndexedChange], size: int) -> None:
+    `rest` are its other rows, without which a small operation would be told in part.
+    """
+
+    def __init__(self, rows: Sequence[IndexedChange], size: int, rest: Sequence[IndexedChange] = ()) -> None:
         self.rows = rows
-        self.size = size
+        self.size = size + len(rest)
+        self._is_whole = size == len(rows)
         by_record = defaultdict(list)
-        for row in rows:
+        for row in sorted([*rows, *rest], key=lambda row: row.sequence):
             by_record[row.register, row.record].append(row)
-        self._records = sorted(map(_Record, by_record.values()), key=_Record.weight, reverse=True)
+        found = {(row.register, row.record) for row in rows}
+        if any(row.register == _PROPOSAL for row in rows):
+            found |= {key for key in by_record if key[0] in _SHEETS}
+        records = (_Record(its_rows, key in found) for key, its_rows in by_record.items())
+        self._records = sorted(records, key=_Record.weight, reverse=True)
         self.lead = self._records[0].main
-        self.title = display.subject(self.lead.register, self.lead.subject_label)
+        self._whole = self._whole_of(self._records[0])
+        self.title = self._whole.name
         self._sought: Sequence[str] = ()
+
+    def _whole_of(self, part: _Record) -> _Record:
+        """A line such as 「2名分」 is named by the record that it is a line of."""
+        if part.first.register in _VERSIONS:
+            return part
+        owners = registers.owners_of(part.first.register)
+        wholes = [record for record in self._records if record.first.register in owners]
+        return wholes[0] if len(wholes) == 1 else part
 
     def prefer(self, words: Sequence[str]) -> None:
         """Show first the changes with one of the words, unless it is by its title that the word found it."""
@@ -80,7 +108,7 @@ class Operation:
     @property
     def url(self) -> str:
         """A proposal's step is shown in the history of its sheet."""
-        row = self.lead
+        row = self._whole.main
         if row.register == _PROPOSAL and self._sheets:
             row = self._sheets[0].main
         return reverse("recorded_changes", args=[row.register, row.record], query={"change": row.sequence})
@@ -92,7 +120,7 @@ class Operation:
 
     @property
     def about(self) -> str:
-        if self.lead.register == _PROPOSAL and self._sheets and self.size == len(self.rows):
+        if self.lead.register == _PROPOSAL and self._sheets and self._is_whole:
             return f"案件と記録票{len(self._sheets)}枚"
         return _SHEETS.get(self.lead.register) or registers.label_of(self.lead.register)
 
@@ -102,7 +130,7 @@ class Operation:
         others = [record for record in self._records[1:] if record.changes]
         if self.lead.register == _PROPOSAL:
             others = [record for record in others if record.first.register not in _SHEETS]
-        return bool(others) or self.size > len(self.rows)
+        return bool(others) or not self._is_whole
 
     @property
     def _sheets(self) -> list[_Record]:
@@ -113,8 +141,13 @@ class Operation:
     @cached_property
     def _changes(self) -> list[FieldChange]:
         lead, *others = self._records
+        if lead.is_struck_out:
+            return [*self._replaced_lines(lead), *(self._whole.changes if self._whole is not lead else ())]
         changes = dict.fromkeys(lead.changes)
         for record in others:
+            if record.is_struck_out:
+                changes |= dict.fromkeys(self._replaced_lines(record))
+                continue
             owner = self._owner(record)
             is_told = not lead.changes or (record.first.register in _VERSIONS and not record.first.is_creation)
             told = [change for change in record.changes if is_told or change.mentions(self._sought)]
@@ -123,6 +156,13 @@ class Operation:
         kept = [change for change in changes if change not in moved[1:]]
         return sorted(kept, key=lambda change: (not change.mentions(self._sought), change.is_code))
 
+    def _replaced_lines(self, struck: _Record) -> list[FieldChange]:
+        """A line of a list is changed by striking it out and adding another."""
+        lines = [record for record in self._records if record.first.register == struck.first.register]
+        before = "、".join(line.name for line in lines if line.is_struck_out)
+        after = "、".join(line.name for line in lines if line.first.is_creation)
+        return [FieldChange(struck.first.register_name, before, after or "取消し", is_whole=True)]
+
     def _owner(self, record: _Record) -> str:
         """An acceptance also cuts off the version before."""
         if record.has_moved:
@@ -130,7 +170,7 @@ class Operation:
         taken = [(other.first.register, other.first.subject) for other in self._records if other.has_moved]
         if (record.first.register, record.first.subject) in taken:
             return "別の版"
-        return display.subject(record.first.register, record.first.subject_label)
+        return record.name
 
     @cached_property
     def changes(self) -> list[FieldChange]:

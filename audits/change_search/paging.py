@@ -2,11 +2,12 @@
 
 from collections import defaultdict
 from collections.abc import Sequence
-from functools import partial
+from functools import partial, reduce
+from operator import or_
 from typing import NamedTuple
 
 from django.core.paginator import Paginator
-from django.db.models import Count, F, Min, Q, QuerySet
+from django.db.models import Count, F, Min, Q, QuerySet, Value
 from django.db.models.functions import Coalesce
 from django.http import QueryDict
 
@@ -21,6 +22,7 @@ from common.views import url_with
 from history import keyed_texts
 
 _MOST_ROWS = 40  # of one operation; an import has thousands, which its link lists
+_UNSHOWN = ("key", "fields")
 
 
 class _Group(NamedTuple):
@@ -29,18 +31,15 @@ class _Group(NamedTuple):
     first: int
 
 
-def by_operation(rows: QuerySet[IndexedChange]) -> QuerySet[IndexedChange]:
+def _by_operation(rows: QuerySet[IndexedChange]) -> QuerySet[IndexedChange]:
     """Return the rows of persons, each with the `group` that it belongs to."""
     key = Coalesce("operation", "sequence") if grouping.ungrouped().exists() else F("operation")
     return rows.filter(BY_PERSON).annotate(group=key)
 
 
-def one_by_one(rows: QuerySet[IndexedChange]) -> QuerySet[IndexedChange]:
-    return rows.annotate(group=F("sequence"))
-
-
-def page_of(query: QueryDict, rows: QuerySet[IndexedChange]) -> ListPage:
+def page_of(query: QueryDict, rows: QuerySet[IndexedChange], *, are_operations: bool) -> ListPage:
     """The counted pages have numbers. Any page is found by its key (`?older=`, `?newer=`), however far back."""
+    rows = _by_operation(rows) if are_operations else rows.annotate(group=F("sequence"))
     older, newer = (row_number(query.get(name, "")) for name in ("older", "newer"))
     counted = _groups(rows, "-group", COUNTED + 1)
     pages = Paginator(counted[:COUNTED], PER_PAGE)
@@ -63,7 +62,8 @@ def page_of(query: QueryDict, rows: QuerySet[IndexedChange]) -> ListPage:
         following = url(page=number + 1) if 0 < number < pages.num_pages else url(older=groups[-1].key)
     labels = pages.get_elided_page_range(number or 1, on_each_side=2, on_ends=1)
     numbers = [(str(label), url(page=label) if isinstance(label, int) else "", label == number) for label in labels]
-    return ListPage(_operations(rows, groups), len(counted), "", previous, following, numbers)
+    operations = _operations(rows, groups, are_operations=are_operations)
+    return ListPage(operations, len(counted), "", previous, following, numbers)
 
 
 def _groups(rows: QuerySet, order: str, most: int) -> list[_Group]:
@@ -71,15 +71,34 @@ def _groups(rows: QuerySet, order: str, most: int) -> list[_Group]:
     return [_Group(*group) for group in groups[:most]]
 
 
-def _operations(rows: QuerySet[IndexedChange], groups: Sequence[_Group]) -> list[Operation]:
+def _operations(rows: QuerySet[IndexedChange], groups: Sequence[_Group], *, are_operations: bool) -> list[Operation]:
     wanted = Q(group__in=[group.key for group in groups if group.size <= _MOST_ROWS])
     for group in groups:
         if group.size > _MOST_ROWS:
             wanted |= Q(sequence__range=(group.first, group.first + _MOST_ROWS), group=group.key)
-    found = sorted(rows.filter(wanted).defer("key", "fields").order_by(), key=lambda row: row.sequence)
-    keyed_texts.prefetch(found, "reason")
-    members = defaultdict(list)
-    for row in found:
-        members[vars(row)["group"]].append(row)
-    # The index may be rebuilt between the two queries.
-    return with_titles([Operation(members[group.key], group.size) for group in groups if members[group.key]])
+    found = rows.filter(wanted).annotate(is_found=Value(True)).defer(*_UNSHOWN).order_by()
+    read = found.union(_first_rows(groups), all=True) if are_operations else found
+    loaded = sorted(read, key=lambda row: row.sequence)
+    keyed_texts.prefetch(loaded, "reason")
+    members, firsts = defaultdict(list), defaultdict(list)
+    for row in loaded:
+        (members if vars(row)["is_found"] else firsts)[vars(row)["group"]].append(row)
+    operations = [
+        Operation(members[key], size, _rest(firsts[key], members[key]))
+        for key, size, _ in groups
+        if members[key]  # the index may be rebuilt between the two queries
+    ]
+    return with_titles(operations)
+
+
+def _first_rows(groups: Sequence[_Group]) -> QuerySet[IndexedChange]:
+    """Of these operations, whether the search found them or not."""
+    ranges = [Q(sequence__range=(key, key + _MOST_ROWS), operation=key) for key, *_ in groups]
+    rows = IndexedChange.objects.filter(reduce(or_, ranges)) if ranges else IndexedChange.objects.none()
+    return rows.annotate(group=F("operation"), is_found=Value(False)).defer(*_UNSHOWN).order_by()
+
+
+def _rest(first_rows: Sequence[IndexedChange], found: Sequence[IndexedChange]) -> list[IndexedChange]:
+    """None of a large operation, such as an import: its other rows are about other things."""
+    is_small = len(first_rows) < _MOST_ROWS // 2 and set(found) <= set(first_rows)
+    return [row for row in first_rows if row not in found] if is_small else []

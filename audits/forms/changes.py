@@ -45,13 +45,14 @@ class ChangeSearchForm(PeriodForm):
         widget=forms.TextInput(attrs={"list": "accounts", "autocomplete": "off"}),
     )
     department = forms.CharField(label="操作者の所属", required=False, max_length=100)
+    action = forms.CharField(label="操作", required=False, max_length=100, help_text="例：受理、正誤")
     reason = forms.CharField(label="理由・取込みのファイル", required=False, max_length=200)
     # From links, not typed: one person whatever the name was then, one record, the rows of one operation.
     actor = forms.IntegerField(required=False, min_value=1, max_value=2**62, widget=forms.HiddenInput)
     record = forms.IntegerField(required=False, min_value=1, max_value=2**62, widget=forms.HiddenInput)
     operation = forms.IntegerField(required=False, min_value=1, max_value=2**62, widget=forms.HiddenInput)
 
-    field_order = ("q", "register", "field", "who", "department", "reason", "since", "until")
+    field_order = ("q", "register", "field", "who", "department", "action", "reason", "since", "until")
     optional_notes = dict.fromkeys(field_order, "")
 
     def __init__(self, *args: Any, **kwargs: Any) -> None:
@@ -89,7 +90,7 @@ class ChangeSearchForm(PeriodForm):
 
     @property
     def folded(self) -> list[forms.BoundField]:
-        return [self[name] for name in ("since", "until", "who", "department", "register", "field", "reason")]
+        return [self[name] for name in ("since", "until", "who", "department", "register", "field", "action", "reason")]
 
 
 class RecordDaysForm(WardForm):

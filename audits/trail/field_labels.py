@@ -8,13 +8,39 @@ from django.db.models import Q
 from django.forms import ModelForm
 from django.urls import get_resolver
 
+from history.chain import tables
+
 
 def changed_field(words: str) -> Q:
     """The indexed changes of a field that has `words` in one of its labels."""
     found = Q(fields__contains=words)
     for register, stored in sorted({(register, stored) for label, register, stored in _labels() if words in label}):
         found |= Q(register=register) & (Q(fields__startswith=f"{stored}\n") | Q(fields__contains=f"\n{stored}\n"))
+    if lists := [register for register, name in _lists().items() if words in name]:
+        found |= Q(register__in=lists)
     return found
+
+
+def is_in_a_label(words: str) -> bool:
+    """Whether `changed_field` can find anything."""
+    return any(words in label for label in _all_labels())
+
+
+@cache
+def _all_labels() -> set[str]:
+    stored = {str(field.verbose_name) for history in tables().values() for field in history.tracked_fields}
+    return stored | {label for label, *_ in _labels()} | set(_lists().values())
+
+
+@cache
+def _lists() -> dict[str, str]:
+    """The models whose rows are the lines of one field of a form, such as an incident's 件数・人数, with that label."""
+    metas = (history.instance_type._meta for history in tables().values())
+    return {
+        meta.label_lower: str(meta.verbose_name)
+        for meta in metas
+        if {"position", "is_removed"} <= {field.name for field in meta.concrete_fields}
+    }
 
 
 @cache

@@ -22,6 +22,7 @@ from history.changes import Change, Entry, entries, trails_of
 from history.links import Link
 from history.stories import Story
 from history.verifying import INSERTED, Fault, check
+from incidents.models import Incident
 from organization.models import User
 from printing import sheets
 from printing.errors import NoLayout
@@ -67,7 +68,7 @@ def _whole(user: User, row: Any) -> tuple[Story, list[Any]]:
         supervision = [row for one in entries_of(record).prefetch_related("files") for row in (one, *one.files.all())]
         comments = ReviewComment.objects.told().filter(proposal__in=list(proposals))
         return story, [getattr(record, record.IDENTITY), *proposals, *comments, *supervision]
-    return Story([], [row]), []
+    return Story([], [row, *(row.quantities.all() if isinstance(row, Incident) else ())]), []
 
 
 class Recorded:

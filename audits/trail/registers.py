@@ -6,6 +6,7 @@ from dataclasses import replace
 from functools import cache
 from typing import NamedTuple
 
+from django.apps import apps
 from django.conf import settings
 
 from history.chain import tables
@@ -81,6 +82,14 @@ def tracked_models() -> dict[str, str]:
     """Every model with a history, and its Japanese name."""
     metas = [history.instance_type._meta for history in tables().values()]
     return {meta.label_lower: str(meta.verbose_name) for meta in metas}
+
+
+@cache
+def owners_of(model: str) -> set[str]:
+    """Return the models of the same register that a row of `model` must belong to."""
+    fields = apps.get_model(model)._meta.concrete_fields if model in tracked_models() else ()
+    linked = {field.related_model._meta.label_lower for field in fields if field.many_to_one and not field.null}
+    return {other for other in linked if key_of(other) == key_of(model)}
 
 
 def models_of(value: str) -> list[str]:

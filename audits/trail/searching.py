@@ -24,7 +24,7 @@ COUNTED = 1_000
 # How many changes one file takes; who wants more narrows the search, by months for example.
 MOST_IN_A_FILE = 20_000
 _SCOPES = {
-    "q": "キーワードは、対象の名称と変更された値から探しました。理由、操作者、暗号化された内容は対象外です。",
+    "q": "キーワードは、対象の名称と変更された値から探しました。理由、操作者、操作、暗号化された内容は対象外です。",
     "field": "変更項目は、項目の名称から探しました。",
     "department": "所属は、操作した時点の名称から探しました。",
 }
@@ -55,7 +55,7 @@ def found(asked: Mapping[str, Any]) -> QuerySet[IndexedChange]:
     for word in (asked.get("q") or "").split():
         rows = rows.alias(unspaced=Replace("key", Value(" "), output_field=TextField())).filter(_keyword(word))
     rows = rows.filter(**conditions)
-    for name, column in (("department", "actor_department"), ("reason", "reason")):
+    for name, column in (("department", "actor_department"), ("action", "action_label"), ("reason", "reason")):
         rows = _with_words(rows, column, asked[name]) if asked.get(name) else rows
     return rows
 

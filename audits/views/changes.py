@@ -13,6 +13,7 @@ from django.views.decorators.http import require_GET
 
 from audits.change_search import paging
 from audits.change_search.entries import matching_entries
+from audits.change_search.other_searches import other_searches
 from audits.change_search.system_rows import system_rows
 from audits.forms.changes import ChangeSearchForm, PeriodForm, RecordDaysForm
 from audits.models import IndexedChange, WatchPolicy
@@ -92,9 +93,7 @@ class ChangeListView(ListView):
 
     def paginate(self, rows: Any) -> ListPage:
         """The page is always newest first; `?sort=` orders only the files."""
-        page = paging.page_of(
-            self.request.GET, paging.one_by_one(rows) if self.lists_rows else paging.by_operation(rows)
-        )
+        page = paging.page_of(self.request.GET, rows, are_operations=not self.lists_rows)
         for operation in page.rows:
             operation.prefer("{q} {field}".format_map(self.form.cleaned_data).split())
         return page
@@ -119,6 +118,7 @@ class ChangeListView(ListView):
     def page_context(self, page: ListPage) -> dict[str, Any]:
         query = self.request.GET
         asked = self.form.cleaned_data if self.form.is_valid() else {}
+        accounts = actors.choices()
         newest = max((operation.rows[-1].sequence for operation in page.rows), default=0)
         return {
             "form": self.form,
@@ -133,7 +133,8 @@ class ChangeListView(ListView):
             "entries": matching_entries(asked["q"], self.user) if asked.get("q") else None,
             "system": None if self.lists_rows or asked.get("who") else system_rows(query, self.listed),
             "activity": searching.activity_of(self.listed) if asked.get("who") else [],
-            "accounts": actors.choices(),
+            "accounts": accounts,
+            "other_searches": other_searches(query, asked["q"], accounts) if asked.get("q") else [],
             "verdict": verdict_of(lambda check: newest <= check.links, self.today),
         }
 

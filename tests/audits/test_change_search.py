@@ -21,17 +21,20 @@ from organization.permissions import PARTS, RULES
 from organization.permissions.grants import READS
 from organization.row_history import readable_entries
 from records.proposals.services import drafting, settling, steps
+from records.register.services.amending import correct_record
 from records.sheets.kinds import LINKAGE, OUTSOURCING
 from records.states import Route
 from tests.audits.change_search import listed
 from tests.ending import end_transaction
+from tests.forms.served import form_at
 from tests.incidents.pages import signed_in
+from tests.incidents.test_plain_incident import plain
 from tests.organization.factories import person
 from tests.records import factories as made
 from tests.records.test_filings import CATEGORIES
 from tests.records.test_one_change import change, running
 from tests.seeds import seed_layouts
-from tests.visiting import words_of
+from tests.visiting import Visitor, words_of
 
 pytestmark = pytest.mark.django_db
 LIST = reverse("change_list")
@@ -206,3 +209,36 @@ def test_every_action_of_the_registers_says_what_it_is_in_a_sheets_history():
     without_rule = actions._ACTIONS.keys() - RULES.keys()
     assert (writing | without_rule) - KIND_BY_ACTION.keys() == set()
     assert KIND_BY_ACTION.keys() <= actions._ACTIONS.keys()
+
+
+def test_a_replaced_count_is_one_change_of_its_incident_and_the_keyword_leads_to_it(auditor):
+    incident = plain()
+    office = Visitor(person(Role.OFFICE))
+    (before,) = map(str, incident.quantities.all())
+    served = form_at(office, reverse("edit_incident", args=[incident.pk]))
+    assert served.send({"persons": "3"}).status_code == 303
+    (offer,) = page_of(auditor, q="人数", register="incidents").xpath("//a[starts-with(., '変更項目が')]/@href")
+    page = html.fromstring(auditor.get(LIST + offer).text)
+    about, action, changed = cells(page)[0]
+    assert (about.startswith(incident.title), action, changed) == (True, "事故の編集", f"件数・人数 {before} → 3名分")
+    assert "3名分" in auditor.get(page.xpath("//tbody/tr/td[3]/a/@href")[0]).text
+
+
+def test_a_keyword_that_names_a_person_or_an_action_offers_that_search(auditor):
+    record = running(items="氏名")
+    office = person(Role.OFFICE, name="見本 花子")
+    why = {"reason": "誤記", "evidence": "契約書", "actor": office}
+    with in_request():
+        correct_record(record, values={"items": "住所"}, lock=record.lock, **why)
+    for keyword, label in (("正誤", "操作"), ("見本花子", "操作者")):
+        page = page_of(auditor, q=keyword)
+        (offer,) = page.xpath(f"//a[starts-with(., '{label}が')]/@href")
+        found = cells(html.fromstring(auditor.get(LIST + offer).text))
+        assert (cells(page), [action for _, action, _ in found]) == ([], ["正誤（決定後の訂正）"])
+
+
+def test_an_operation_is_told_whole_though_only_one_of_its_rows_has_the_keyword(auditor):
+    seed_layouts(SYSTEM)
+    change(running(items="氏名"), "items", items="氏名、電話番号", **CATEGORIES)
+    page = page_of(auditor, q="収納課")
+    assert page.xpath("//td//ins/text()") == ["電話番号"]

@@ -52,7 +52,7 @@ def in_sight(versions: QuerySet, user: User) -> QuerySet:
 
 
 class EntryPage:
-    """An entry on a day: `shown` is the version in force then, else the newest registered, else the draft.
+    """An entry on a day: `shown` is the version in force then, else the next, else the last, else the draft.
 
     The `query` may name the version under way as `version`, and ask for marks by `changes`.
     `pending` is the version under way, and `undecided` the same where it is a change. The buttons are those of today.

@@ -30,6 +30,7 @@ from registry.plans import services as plans
 from registry.transfers.services import transfer_activity
 from reports.holdings import holdings
 from tests.audits.sheet_history.pages import history_of
+from tests.ending import end_transaction
 from tests.file_register import factories as files
 from tests.home.dashboards import tasks
 from tests.organization.factories import person
@@ -137,6 +138,7 @@ def test_a_start_that_passes_the_end_of_its_contract_asks_for_the_new_end(ward):
     lead = registered_activity(ward.department, FEBRUARY, name="新しい業務", number_as_printed="1303-04")
     period = {"continues_from": "", "period_from": format_date(FEBRUARY), "period_to": format_date(APRIL - DAY)}
     contract = in_force(ward, OUTSOURCING, of=lead, **period, continuing_clause="", contract_to=period["period_to"])
+    end_transaction()
     clerk = Visitor(ward.clerk)
     page = press(clerk, page_of(clerk, lead), "開始の日")
     page = clerk.press(page, page.primary()[-1], {"on": format_date(APRIL), "reason": WHY})

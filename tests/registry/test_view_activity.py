@@ -156,9 +156,9 @@ def test_compares_a_change_with_what_it_replaces_whatever_day_is_looked_at(chang
     assert [(line.before, line.after) for line in page.differences] == [("改めた目的", "また改めた目的")]
 
 
-def test_of_a_day_before_the_registration_shows_the_newest_version_as_not_yet_in_force(changed, ward):
+def test_of_a_day_before_the_registration_shows_the_first_version_as_not_yet_in_force(changed, ward):
     page = ward.client("担当").get(url(changed), {"as_of": "H31.4.1"}).context["page"]
-    assert (page.shown, page.state[1]) == (changed, "効力発生前")
+    assert (page.shown, page.state[1]) == (changed.replaces, "効力発生前")
 
 
 def test_warns_of_a_missing_number_once_the_office_has_registered_it_without_one(ward):

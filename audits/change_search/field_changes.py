@@ -1,7 +1,7 @@
 """What one operation changed in one record, field by field."""
 
 import re
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 from functools import cache
 
@@ -55,11 +55,11 @@ class FieldChange:
         return any(name_key(word) in text for word in words)
 
 
-def net_changes(rows: Sequence[IndexedChange]) -> list[FieldChange]:
-    """`rows` are of one record, oldest first. A copy that is edited at once counts from the values that it copied."""
-    fields = _fields(rows[0].register)
-    is_edited_copy = rows[0].is_creation and any(row.changes for row in rows[1:])
-    values: dict[str, tuple[str, str]] = {}
+def net_changes(rows: Sequence[IndexedChange], former: Mapping[str, str] | None = None) -> list[FieldChange]:
+    """`rows` are of one record, oldest first. A copy counts from `former`, and else from the values that it copied."""
+    fields = fields_by_label(rows[0].register)
+    is_edited_copy = rows[0].is_creation and (bool(former) or any(row.changes for row in rows[1:]))
+    values = {label: (former[label], after) for label, _, after in rows[0].changes if former and label in former}
     for row in rows[1:] if is_edited_copy else rows:
         for label, before, after in row.changes:
             values[label] = (values.get(label, (before,))[0], after)
@@ -93,7 +93,7 @@ def _is_bookkeeping(field: models.Field | None) -> bool:
 
 
 @cache
-def _fields(register: str) -> dict[str, models.Field]:
+def fields_by_label(register: str) -> dict[str, models.Field]:
     """Return them by the label that the index has; none for a retired model."""
     if register not in registers.tracked_models():
         return {}

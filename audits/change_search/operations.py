@@ -1,12 +1,13 @@
 """One action of one person: the record that it was about, and what it changed."""
 
 from collections import defaultdict
-from collections.abc import Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
 from functools import cached_property
 
 from django.urls import reverse
 
+from audits.change_search.copies import former_texts
 from audits.change_search.field_changes import STATE, FieldChange, net_changes
 from audits.models import IndexedChange
 from audits.trail import display, registers
@@ -23,6 +24,7 @@ _SHEETS = {kind.model._meta.label_lower: kind.label for kind in KINDS.values()}
 _VERSIONS = {*_SHEETS, ActivityVersion._meta.label_lower, PersonalFileVersion._meta.label_lower}
 _SHOWN = 2
 _STRUCK_OUT = ("取消し", "はい")
+Formers = Mapping[int, Mapping[str, str]]  # by the sequence of a version's first row
 
 
 @dataclass
@@ -31,6 +33,7 @@ class _Record:
 
     rows: list[IndexedChange]
     is_found: bool
+    former: Mapping[str, str] | None  # of the version that it began as a copy of
 
     @property
     def first(self) -> IndexedChange:
@@ -42,7 +45,7 @@ class _Record:
 
     @cached_property
     def changes(self) -> list[FieldChange]:
-        return net_changes(self.rows)
+        return net_changes(self.rows, self.former)
 
     @property
     def has_moved(self) -> bool:
@@ -75,7 +78,9 @@ class Operation:
     `rest` are its other rows, without which a small operation would be told in part.
     """
 
-    def __init__(self, rows: Sequence[IndexedChange], size: int, rest: Sequence[IndexedChange] = ()) -> None:
+    def __init__(
+        self, rows: Sequence[IndexedChange], size: int, rest: Sequence[IndexedChange], formers: Formers
+    ) -> None:
         self.rows = rows
         self.size = size + len(rest)
         self._is_whole = size == len(rows)
@@ -85,7 +90,9 @@ class Operation:
         found = {(row.register, row.record) for row in rows}
         if any(row.register == _PROPOSAL for row in rows):
             found |= {key for key in by_record if key[0] in _SHEETS}
-        records = (_Record(its_rows, key in found) for key, its_rows in by_record.items())
+        records = (
+            _Record(its_rows, key in found, formers.get(its_rows[0].sequence)) for key, its_rows in by_record.items()
+        )
         self._records = sorted(records, key=_Record.weight, reverse=True)
         self.lead = self._records[0].main
         self._whole = self._whole_of(self._records[0])
@@ -150,7 +157,7 @@ class Operation:
                 continue
             owner = self._owner(record)
             is_told = not lead.changes or (record.first.register in _VERSIONS and not record.first.is_creation)
-            told = [change for change in record.changes if is_told or change.mentions(self._sought)]
+            told = [one for one in record.changes if is_told or (one.before and one.mentions(self._sought))]
             changes |= dict.fromkeys(replace(change, owner=owner) for change in told)
         moved = [change for change in changes if change.label == STATE]
         kept = [change for change in changes if change not in moved[1:]]
@@ -194,3 +201,16 @@ def with_titles(operations: list[Operation]) -> list[Operation]:
     for operation in contracts:
         operation.title = titles.get(operation.lead.record) or operation.title
     return operations
+
+
+def formers_of(rows: Iterable[IndexedChange]) -> Formers:
+    """Two queries for each register in which one of the rows begins a version."""
+    firsts: dict[str, dict[int, int]] = defaultdict(dict)
+    for row in rows:
+        if row.is_creation and row.register in _VERSIONS:
+            firsts[row.register][row.record] = row.sequence
+    return {
+        sequences[key]: texts
+        for register, sequences in firsts.items()
+        for key, texts in former_texts(register, sequences).items()
+    }

@@ -11,7 +11,7 @@ from django.db.models import Count, F, Min, Q, QuerySet, Value
 from django.db.models.functions import Coalesce
 from django.http import QueryDict
 
-from audits.change_search.operations import Operation, with_titles
+from audits.change_search.operations import Operation, formers_of, with_titles
 from audits.models import IndexedChange
 from audits.models.changes import BY_PERSON
 from audits.trail import grouping
@@ -83,8 +83,9 @@ def _operations(rows: QuerySet[IndexedChange], groups: Sequence[_Group], *, are_
     members, firsts = defaultdict(list), defaultdict(list)
     for row in loaded:
         (members if vars(row)["is_found"] else firsts)[vars(row)["group"]].append(row)
+    formers = formers_of(loaded)
     operations = [
-        Operation(members[key], size, _rest(firsts[key], members[key]))
+        Operation(members[key], size, _rest(firsts[key], members[key]), formers)
         for key, size, _ in groups
         if members[key]  # the index may be rebuilt between the two queries
     ]

@@ -20,8 +20,9 @@ from organization.models import Role
 from organization.permissions import PARTS, RULES
 from organization.permissions.grants import READS
 from organization.row_history import readable_entries
+from records.contracts.services.partners import create_partner
 from records.proposals.services import drafting, settling, steps
-from records.register.services.amending import correct_record
+from records.register.services.amending import correct_record, revise_record
 from records.sheets.kinds import LINKAGE, OUTSOURCING
 from records.states import Route
 from tests.audits.change_search import listed
@@ -32,7 +33,7 @@ from tests.incidents.test_plain_incident import plain
 from tests.organization.factories import person
 from tests.records import factories as made
 from tests.records.test_filings import CATEGORIES
-from tests.records.test_one_change import change, running
+from tests.records.test_one_change import SOON, change, running
 from tests.seeds import seed_layouts
 from tests.visiting import Visitor, words_of
 
@@ -242,3 +243,15 @@ def test_an_operation_is_told_whole_though_only_one_of_its_rows_has_the_keyword(
     change(running(items="氏名"), "items", items="氏名、電話番号", **CATEGORIES)
     page = page_of(auditor, q="収納課")
     assert page.xpath("//td//ins/text()") == ["電話番号"]
+
+
+def test_a_change_that_only_takes_over_a_partners_new_address_shows_that(auditor):
+    partner = create_partner(values={"name": "見本商事", "address": "旧町1"}, token=uuid4(), actor=SYSTEM)
+    record = running(partner_name=partner.name, partner_address=partner.address)
+    partner.address = "新町1"
+    partner.save_as(SYSTEM, action="edit_partner")
+    clerk = person(Role.CLERK, record.owner)
+    with in_request():
+        revise_record(record, title="移転", reason="移転のため", token=uuid4(), actor=clerk, starts_on=SOON)
+    page = page_of(auditor)
+    assert ("".join(page.xpath("//td//del/text()")), "ほか" in cells(page)[0][2]) == ("旧町1", False)

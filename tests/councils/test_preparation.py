@@ -82,8 +82,9 @@ def test_one_press_adds_all_that_waits_with_papers_and_a_second_press_nothing(me
     visitor = Visitor(secretary)
     page = visitor.open(meeting.get_absolute_url())
     assert [words_of(button) for button in page.primary()] == ["すべて追加"]
+    other_tab = visitor.open(page.url)
     assert "3件を次第に追加しました" in press(visitor, page, "すべて追加").response.text
-    assert "既に次第にある" in press(visitor, page, "すべて追加").response.text
+    assert "既に次第にある" in press(visitor, other_tab, "すべて追加").response.text
     assert [item.proposal for item in meeting.items.all()] == [None, *proposals]
     assert [(paper.label, paper.item.proposal) for paper in meeting.papers.all()] == [
         ("資料1", proposals[0]),
@@ -149,10 +150,11 @@ def test_papers_are_renumbered_along_the_agenda_until_one_has_been_sent(meeting,
     ]
     visitor = Visitor(secretary)
     page = visitor.open(meeting.get_absolute_url())
+    other_tab = visitor.open(page.url)
     assert "次第の順に変更" not in press(visitor, page, "資料番号を次第の順に変更").response.text
     assert [meeting.papers.get(pk=paper.pk).label for paper in papers] == ["資料1", "資料2", "資料2-1", "資料3"]
     distribute(meeting, pdf(), actor=SYSTEM)
-    assert "振り直せません" in press(visitor, page, "資料番号を次第の順に変更").response.text
+    assert "振り直せません" in press(visitor, other_tab, "資料番号を次第の順に変更").response.text
 
 
 def test_a_packet_that_failed_says_why_and_can_be_made_with_marks(meeting, secretary):

@@ -1,0 +1,27 @@
+"""A change begins as a copy of the version that it replaces, so its first row has every value, changed or not."""
+
+from collections.abc import Collection
+
+from django.apps import apps
+from django.db.models import CharField, OuterRef, Subquery, TextField
+
+from audits.change_search.field_changes import fields_by_label
+
+
+def former_texts(register: str, keys: Collection[int]) -> dict[int, dict[str, str]]:
+    """By version and label, the texts that the replaced version had when it was copied."""
+    history = apps.get_model(register).history
+    replaced = history.filter(id=OuterRef("replaces_id"), history_date__lte=OuterRef("history_date"))
+    copies = history.filter(id__in=keys, history_type="+", replaces__isnull=False)
+    sources = dict(copies.values_list("id", Subquery(replaced.order_by("-history_id").values("history_id")[:1])))
+    rows = history.in_bulk(sources.values())
+    names = {
+        label: field.name
+        for label, field in fields_by_label(register).items()
+        if type(field) in (CharField, TextField) and field.editable and not field.choices
+    }
+    return {
+        key: {label: getattr(rows[source], name, "") for label, name in names.items()}
+        for key, source in sources.items()
+        if source in rows
+    }

@@ -23,6 +23,7 @@ _CONTRACT = OutsourcingVersion._meta.label_lower
 _SHEETS = {kind.model._meta.label_lower: kind.label for kind in KINDS.values()}
 _VERSIONS = {*_SHEETS, ActivityVersion._meta.label_lower, PersonalFileVersion._meta.label_lower}
 _SHOWN = 2
+_RETURN_REASON = "差戻しの理由"
 _STRUCK_OUT = ("取消し", "はい")
 Formers = Mapping[int, Mapping[str, str]]  # by the sequence of a version's first row
 
@@ -147,28 +148,33 @@ class Operation:
 
     @cached_property
     def _changes(self) -> list[FieldChange]:
-        lead, *others = self._records
-        if lead.is_struck_out:
-            return [*self._replaced_lines(lead), *(self._whole.changes if self._whole is not lead else ())]
-        changes = dict.fromkeys(lead.changes)
-        for record in others:
-            if record.is_struck_out:
-                changes |= dict.fromkeys(self._replaced_lines(record))
-                continue
+        struck = {record.first.register: record for record in self._records if record.is_struck_out}
+        changes = dict.fromkeys(map(self._replaced_lines, struck.values()))
+        lead = self._records[0]
+        changes |= dict.fromkeys(() if lead.first.register in struck else lead.changes)
+        for record in (record for record in self._records[1:] if record.first.register not in struck):
             owner = self._owner(record)
-            is_told = not lead.changes or (record.first.register in _VERSIONS and not record.first.is_creation)
+            is_told = (
+                not lead.changes
+                or record is self._whole
+                or (record.first.register in _VERSIONS and not record.first.is_creation)
+            )
             told = [one for one in record.changes if is_told or (one.before and one.mentions(self._sought))]
             changes |= dict.fromkeys(replace(change, owner=owner) for change in told)
         moved = [change for change in changes if change.label == STATE]
-        kept = [change for change in changes if change not in moved[1:]]
+        kept = [change for change in changes if change not in moved[1:] and not self._repeats_reason(change)]
         return sorted(kept, key=lambda change: (not change.mentions(self._sought), change.is_code))
 
-    def _replaced_lines(self, struck: _Record) -> list[FieldChange]:
+    def _repeats_reason(self, change: FieldChange) -> bool:
+        """A return also stores its reason in the filing, and the next submission clears it there."""
+        return change.label == _RETURN_REASON and change.after in ("", self.reason)
+
+    def _replaced_lines(self, struck: _Record) -> FieldChange:
         """A line of a list is changed by striking it out and adding another."""
         lines = [record for record in self._records if record.first.register == struck.first.register]
         before = "、".join(line.name for line in lines if line.is_struck_out)
         after = "、".join(line.name for line in lines if line.first.is_creation)
-        return [FieldChange(struck.first.register_name, before, after or "取消し", is_whole=True)]
+        return FieldChange(struck.first.register_name, before, after or "取消し", is_whole=True)
 
     def _owner(self, record: _Record) -> str:
         """An acceptance also cuts off the version before."""

@@ -222,6 +222,7 @@ def test_a_replaced_count_is_one_change_of_its_incident_and_the_keyword_leads_to
     page = html.fromstring(auditor.get(LIST + offer).text)
     about, action, changed = cells(page)[0]
     assert (about.startswith(incident.title), action, changed) == (True, "事故の編集", f"件数・人数 {before} → 3名分")
+    assert cells(page_of(auditor, q=incident.title))[0][2] == changed
     assert "3名分" in auditor.get(page.xpath("//tbody/tr/td[3]/a/@href")[0]).text
 
 
@@ -255,3 +256,15 @@ def test_a_change_that_only_takes_over_a_partners_new_address_shows_that(auditor
         revise_record(record, title="移転", reason="移転のため", token=uuid4(), actor=clerk, starts_on=SOON)
     page = page_of(auditor)
     assert ("".join(page.xpath("//td//del/text()")), "ほか" in cells(page)[0][2]) == ("旧町1", False)
+
+
+def test_a_return_shows_its_reason_once(auditor):
+    proposal = made.draft(OUTSOURCING)
+    clerk = person(Role.CLERK, proposal.department)
+    steps.request_approval(proposal, actor=clerk)
+    with in_request():
+        steps.send_back_proposal(proposal, reason="見本の指摘", actor=person(Role.HEAD, proposal.department))
+    with in_request():
+        steps.request_approval(proposal, actor=clerk)
+    again, returned, *_ = cells(page_of(auditor))
+    assert (returned[2].count("見本の指摘"), "差戻しの理由" in again[2]) == (1, False)

@@ -262,6 +262,7 @@ def test_a_return_shows_its_reason_once(auditor):
     proposal = made.draft(OUTSOURCING)
     clerk = person(Role.CLERK, proposal.department)
     steps.request_approval(proposal, actor=clerk)
+    end_transaction()
     with in_request():
         steps.send_back_proposal(proposal, reason="見本の指摘", actor=person(Role.HEAD, proposal.department))
     with in_request():

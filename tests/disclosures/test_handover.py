@@ -398,7 +398,8 @@ class TestCopiesByPost:
 
     def test_postage_that_was_not_needed_is_refunded_and_a_payment_is_entered_once(self, officer):
         page = officer.visitor.open(reverse("record_payment", args=[officer.case.pk, officer.case.outcomes.get().pk]))
-        assert [officer.press("費用の受領を登録", page=page).status for _click in range(2)] == [200, 422]
+        other_tab = officer.visitor.open(page.url)
+        assert [officer.press("費用の受領を登録", page=tab).status for tab in (page, other_tab)] == [200, 422]
         receipt = officer.printed("領収書を印刷")
         officer.let_pass(5)
         assert "110円を還付します" in officer.press("請求者が来庁した").response.text

@@ -160,9 +160,9 @@ def test_one_press_confirms_the_receipt_and_the_proofs_of_a_second_request(w):
     first = received(TODAY)
     page = press(w, desk(w, first), "同じ請求者の別の請求")
     assert f"{first.number}と同じ（窓口、個人番号カード）" in page.response.text
-    for typed in ({}, {"visit": "same", "name": "見本　次郎"}, {"visit": "same", "intake": "post"}):
+    for typed in ({}, {"visit": "same", "name": "見本　次郎"}):
         assert press(w, page, "受付", subject="別の記録", **typed).status == 422
-    assert press(w, page, "受付", subject="別の記録", visit="same").status == 200
+    assert press(w, page, "受付", subject="別の記録", visit="same", intake="post").status == 200
     second = DisclosureRequest.objects.latest("pk")
     assert (second.serial, second.intake, second.requester) == (first.serial + 1, "counter", first.requester)
     assert [*second.proofs.values_list("kind", "seen_on")] == [*first.proofs.values_list("kind", "seen_on")]

@@ -2,9 +2,11 @@
 
 import pytest
 from django.urls import reverse
+from django.utils import timezone
 from playwright.sync_api import expect
 
 from councils.agenda.services.agenda import put_on_agenda
+from councils.models import BodyKind, Meeting
 from history.writing import SYSTEM
 from signin.models import FormBuffer
 from tests.councils.sittings import sitting, told
@@ -85,7 +87,9 @@ def test_each_row_comes_back_to_its_place_though_something_else_was_typed_in_bet
 
 
 def test_a_text_is_warned_of_and_offered_again_when_another_button_leaves_its_page(ward):
-    item = put_on_agenda(sitting(), accepted_under_the_act(draft()), kind="report", actor=SYSTEM)
+    term = Meeting.objects.exclude(term__body__kind=BodyKind.MANAGEMENT).latest("held_on").term
+    meeting = sitting(members=0, present=30, held_on=timezone.localdate(), term=term)
+    item = put_on_agenda(meeting, accepted_under_the_act(draft()), kind="report", actor=SYSTEM)
     told(item.meeting)
     page, warnings = ward.window("shingikai"), []
     page.on("dialog", lambda dialog: (warnings.append(dialog.type), dialog.accept()))

@@ -32,7 +32,7 @@ from tests.upgrade.finishing import values_of, words
 from tests.wards import shared
 from tests.writes import nothing_written
 
-pytestmark = [pytest.mark.django_db, pytest.mark.quick]
+pytestmark = pytest.mark.django_db
 
 TODAY = timezone.localdate()
 MARK = "滞納者"
@@ -89,6 +89,7 @@ def send_off(people, incident, **typed):
     return Statement.objects.latest("pk")
 
 
+@pytest.mark.quick
 def test_each_fact_is_typed_once_and_the_note_reaches_nobody_outside(people, client):
     approval.choose()
     office, incident = people[0], leak()
@@ -123,6 +124,7 @@ def test_each_fact_is_typed_once_and_the_note_reaches_nobody_outside(people, cli
         assert {("判定", "該当"), ("相手の名称", "個人情報保護委員会"), ("措置", measure)} <= written
 
 
+@pytest.mark.quick
 def test_a_program_that_writes_no_wording_does_not_send_the_note_out_either(people):
     incident = leak()
     for kind in (StatementKind.NOTICE, StatementKind.PRESS_RELEASE, StatementKind.COUNCIL_REPORT):
@@ -313,6 +315,7 @@ def test_the_whole_editor_also_tells_the_case_what_it_lacks(people):
     )
 
 
+@pytest.mark.quick
 def test_a_head_takes_no_step_of_the_office_through_the_desk(people):
     office, incident = people[0], leak()
     shown = opened(office, incident)

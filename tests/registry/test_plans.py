@@ -48,7 +48,7 @@ from tests.visiting import Visitor, words_of
 from tests.wards import shared
 from tests.writes import refused, rolled_back
 
-pytestmark = [pytest.mark.django_db, pytest.mark.postgresql_sweep, pytest.mark.quick]
+pytestmark = [pytest.mark.django_db, pytest.mark.postgresql_sweep]
 BEGAN, DAY = date(2023, 4, 1), timedelta(days=1)
 TODAY = timezone.localdate()
 FEBRUARY, MARCH, APRIL, MAY = (TODAY + days * DAY for days in (30, 60, 90, 120))
@@ -172,6 +172,7 @@ def answers(user, row):
 REGISTERS = ["activity", "file", *KINDS]
 
 
+@pytest.mark.quick
 def test_the_department_gives_the_day_of_a_change_and_the_office_is_proposed_it(ward):
     clerk = Visitor(ward.clerk)
     page = press(clerk, clerk.open(timeline_of(ward.version).url(ward.version)), "内容が変わる")
@@ -323,6 +324,7 @@ def coming_activity(ward):
     return [lead, file, in_force(ward, OUTSOURCING, of=lead, starts=FEBRUARY)]
 
 
+@pytest.mark.quick
 def test_a_start_is_put_off_with_its_file_and_its_contract_and_is_no_erratum(ward):
     rows, clerk = coming_activity(ward), Visitor(ward.clerk)
     page = press(clerk, clerk.open(timeline_of(rows[0]).url(rows[0])), "開始の日")
@@ -557,6 +559,7 @@ def test_a_superseded_version_leaves_no_gap_in_the_numbers(ward, code):
 
 
 @pytest.mark.both_engines
+@pytest.mark.quick
 def test_a_start_is_called_off_with_its_file_and_its_contract(ward):
     rows, clerk = coming_activity(ward), Visitor(ward.clerk)
     send(clerk, press(clerk, clerk.open(timeline_of(rows[0]).url(rows[0])), "開始しないことになった"), reason=WHY)

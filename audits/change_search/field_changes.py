@@ -60,7 +60,8 @@ def net_changes(rows: Sequence[IndexedChange], former: Mapping[str, str] | None 
     fields = fields_by_label(rows[0].register)
     is_edited_copy = rows[0].is_creation and (bool(former) or any(row.changes for row in rows[1:]))
     values = {label: (former[label], after) for label, _, after in rows[0].changes if former and label in former}
-    for row in rows[1:] if is_edited_copy else rows:
+    writes = rows[1:] if is_edited_copy else rows
+    for row in writes:
         for label, before, after in row.changes:
             values[label] = (values.get(label, (before,))[0], after)
     changes = [

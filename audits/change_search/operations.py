@@ -159,7 +159,7 @@ class Operation:
                 or record is self._whole
                 or (record.first.register in _VERSIONS and not record.first.is_creation)
             )
-            told = [one for one in record.changes if is_told or (one.before and one.mentions(self._sought))]
+            told = [line for line in record.changes if is_told or (line.before and line.mentions(self._sought))]
             changes |= dict.fromkeys(replace(change, owner=owner) for change in told)
         moved = [change for change in changes if change.label == STATE]
         kept = [change for change in changes if change not in moved[1:] and not self._repeats_reason(change)]

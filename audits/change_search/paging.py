@@ -46,13 +46,15 @@ def page_of(query: QueryDict, rows: QuerySet[IndexedChange], *, are_operations: 
     number = pages.get_page(query.get("page")).number if older is None and newer is None else 0
     if newer is not None:
         groups = _groups(rows.filter(Q(group__gt=newer)), "group", PER_PAGE + 1)
-        has_newer, has_older = len(groups) > PER_PAGE, True
+        has_newer = len(groups) > PER_PAGE
+        has_older = True
         groups = groups[:PER_PAGE][::-1]
     else:
         groups = counted[(number - 1) * PER_PAGE :]
         if not number:
             groups = _groups(rows.filter(Q(group__lt=older)), "-group", PER_PAGE + 1)
-        has_newer, has_older = number != 1, len(groups) > PER_PAGE
+        has_newer = number != 1
+        has_older = len(groups) > PER_PAGE
         groups = groups[:PER_PAGE]
     url = partial(url_with, query, older="", newer="", page="")
     previous = following = ""
@@ -80,7 +82,8 @@ def _operations(rows: QuerySet[IndexedChange], groups: Sequence[_Group], *, are_
     read = found.union(_first_rows(groups), all=True) if are_operations else found
     loaded = sorted(read, key=lambda row: row.sequence)
     keyed_texts.prefetch(loaded, "reason")
-    members, firsts = defaultdict(list), defaultdict(list)
+    members: dict[int, list[IndexedChange]] = defaultdict(list)
+    firsts: dict[int, list[IndexedChange]] = defaultdict(list)
     for row in loaded:
         (members if vars(row)["is_found"] else firsts)[vars(row)["group"]].append(row)
     formers = formers_of(loaded)
@@ -93,13 +96,13 @@ def _operations(rows: QuerySet[IndexedChange], groups: Sequence[_Group], *, are_
 
 
 def _first_rows(groups: Sequence[_Group]) -> QuerySet[IndexedChange]:
-    """Of these operations, whether the search found them or not."""
+    """Return the first rows of these operations, whether the search found them or not."""
     ranges = [Q(sequence__range=(key, key + _MOST_ROWS), operation=key) for key, *_ in groups]
     rows = IndexedChange.objects.filter(reduce(or_, ranges)) if ranges else IndexedChange.objects.none()
     return rows.annotate(group=F("operation"), is_found=Value(False)).defer(*_UNSHOWN).order_by()
 
 
 def _rest(first_rows: Sequence[IndexedChange], found: Sequence[IndexedChange]) -> list[IndexedChange]:
-    """None of a large operation, such as an import: its other rows are about other things."""
+    """Return none of a large operation, such as an import: its other rows are about other things."""
     is_small = len(first_rows) < _MOST_ROWS // 2 and set(found) <= set(first_rows)
     return [row for row in first_rows if row not in found] if is_small else []

@@ -149,7 +149,8 @@ class AmongAlsoAdded(Among):
     def __init__(self, fields: Sequence[str], source: Source, of: str, changes: Changes) -> None:
         super().__init__(fields, source, of)
         self.changes = changes.versions.filter(replaces__isnull=False).order_by()
-        self.identity, self.recent = changes.identity, changes.recent
+        self.identity = changes.identity
+        self.recent = changes.recent
 
     def suspects(self, day: date) -> Q:
         differs = reduce(or_, (~Q((name, F(f"replaces__{name}"))) for name in self.columns))

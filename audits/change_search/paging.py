@@ -2,8 +2,7 @@
 
 from collections import defaultdict
 from collections.abc import Sequence
-from functools import partial, reduce
-from operator import or_
+from functools import partial
 from typing import NamedTuple
 
 from django.core.paginator import Paginator
@@ -16,11 +15,12 @@ from audits.models import IndexedChange
 from audits.models.changes import BY_PERSON
 from audits.trail import grouping
 from audits.trail.searching import COUNTED
-from common.paging import PER_PAGE, ListPage
+from common.paging import ListPage
 from common.text import row_number
 from common.views import url_with
 from history import keyed_texts
 
+PER_PAGE = 20  # an operation takes up to five lines
 _MOST_ROWS = 40  # of one operation; an import has thousands, which its link lists
 _UNSHOWN = ("key", "fields")
 
@@ -37,7 +37,7 @@ def _by_operation(rows: QuerySet[IndexedChange]) -> QuerySet[IndexedChange]:
     return rows.filter(BY_PERSON).annotate(group=key)
 
 
-def page_of(query: QueryDict, rows: QuerySet[IndexedChange], *, are_operations: bool) -> ListPage:
+def page_of(query: QueryDict, rows: QuerySet[IndexedChange], *, are_operations: bool, is_search: bool) -> ListPage:
     """The counted pages have numbers. Any page is found by its key (`?older=`, `?newer=`), however far back."""
     rows = _by_operation(rows) if are_operations else rows.annotate(group=F("sequence"))
     older, newer = (row_number(query.get(name, "")) for name in ("older", "newer"))
@@ -64,7 +64,7 @@ def page_of(query: QueryDict, rows: QuerySet[IndexedChange], *, are_operations: 
         following = url(page=number + 1) if 0 < number < pages.num_pages else url(older=groups[-1].key)
     labels = pages.get_elided_page_range(number or 1, on_each_side=2, on_ends=1)
     numbers = [(str(label), url(page=label) if isinstance(label, int) else "", label == number) for label in labels]
-    operations = _operations(rows, groups, are_operations=are_operations)
+    operations = _operations(rows, groups, may_be_parts=are_operations and is_search)
     return ListPage(operations, len(counted), "", previous, following, numbers)
 
 
@@ -73,13 +73,13 @@ def _groups(rows: QuerySet, order: str, most: int) -> list[_Group]:
     return [_Group(*group) for group in groups[:most]]
 
 
-def _operations(rows: QuerySet[IndexedChange], groups: Sequence[_Group], *, are_operations: bool) -> list[Operation]:
+def _operations(rows: QuerySet[IndexedChange], groups: Sequence[_Group], *, may_be_parts: bool) -> list[Operation]:
     wanted = Q(group__in=[group.key for group in groups if group.size <= _MOST_ROWS])
     for group in groups:
         if group.size > _MOST_ROWS:
             wanted |= Q(sequence__range=(group.first, group.first + _MOST_ROWS), group=group.key)
     found = rows.filter(wanted).annotate(is_found=Value(True)).defer(*_UNSHOWN).order_by()
-    read = found.union(_first_rows(groups), all=True) if are_operations else found
+    read = found.union(_first_rows(groups), all=True) if may_be_parts else found
     loaded = sorted(read, key=lambda row: row.sequence)
     keyed_texts.prefetch(loaded, "reason")
     members: dict[int, list[IndexedChange]] = defaultdict(list)
@@ -97,8 +97,8 @@ def _operations(rows: QuerySet[IndexedChange], groups: Sequence[_Group], *, are_
 
 def _first_rows(groups: Sequence[_Group]) -> QuerySet[IndexedChange]:
     """Return the first rows of these operations, whether the search found them or not."""
-    ranges = [Q(sequence__range=(key, key + _MOST_ROWS), operation=key) for key, *_ in groups]
-    rows = IndexedChange.objects.filter(reduce(or_, ranges)) if ranges else IndexedChange.objects.none()
+    keys = [group.key for group in groups]
+    rows = IndexedChange.objects.filter(BY_PERSON, operation__in=keys, sequence__lte=F("operation") + _MOST_ROWS)
     return rows.annotate(group=F("operation"), is_found=Value(False)).defer(*_UNSHOWN).order_by()
 
 

@@ -62,7 +62,9 @@ def found(asked: Mapping[str, Any]) -> QuerySet[IndexedChange]:
 
 def _keyword(word: str) -> Q:
     """A name with or without its blanks, and a day in any spelling: the index has days in 和暦."""
-    condition = Q(unspaced__contains=name_key(word))
+    key = name_key(word)
+    # Its first letter rules out most rows before their blanks have to be removed.
+    condition = Q(key__contains=key[:1]) & Q(unspaced__contains=key)
     with suppress(ValueError):
         if (day := parse(word)).start and day.start == day.end:
             condition |= Q(key__contains=search_key(format_date(day.start)))

@@ -93,7 +93,8 @@ class ChangeListView(ListView):
 
     def paginate(self, rows: Any) -> ListPage:
         """The page is always newest first; `?sort=` orders only the files."""
-        page = paging.page_of(self.request.GET, rows, are_operations=not self.lists_rows)
+        query = self.request.GET
+        page = paging.page_of(query, rows, are_operations=not self.lists_rows, is_search=bool(query))
         for operation in page.rows:
             operation.prefer("{q} {field}".format_map(self.form.cleaned_data).split())
         return page

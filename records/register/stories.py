@@ -12,6 +12,24 @@ from records.models import Proposal, RecordVersion
 from records.register.present_names import with_present_names
 from records.sheets.kinds import RecordKind, kind_of
 
+_ON_THE_PARTNERS_PAGE = ["certifications", "policies", "note", "source_note", "lock", "token"]
+_ON_THE_PROPOSALS_PAGE = [
+    "written_by",
+    "document_number",
+    "retention",
+    "return_reason",
+    "conditions_report",
+    "deferred_on",
+    "rejection_reason",
+    "paper_due_on",
+    "paper_request",
+    "token",
+    "further_procedures",
+    "new_activity",
+    "department__source_note",
+    "department__parent__source_note",
+]
+
 
 def story(user: User, record: RecordVersion) -> Story:
     """Return the history of the versions that `user` may see."""
@@ -30,8 +48,9 @@ def visible_versions(user: User, kind: RecordKind, pk: int, day: date) -> dict[i
     rows = rows.select_related("proposal__department__parent", *related).annotate(
         may_open_proposal=Exists(proposal), has_proposal_page=Value(modules.is_on("view_proposal"))
     )
+    rows = rows.defer(*(f"proposal__{name}" for name in _ON_THE_PROPOSALS_PAGE))
     if "partner" in related:  # the pages only name it
-        rows = rows.defer("partner__certifications", "partner__policies", "partner__note", "partner__source_note")
+        rows = rows.defer(*(f"partner__{name}" for name in _ON_THE_PARTNERS_PAGE))
     rows = rules.permitted(with_present_names(rows, kind, day), user, kind.view_page)
     versions = {version.pk: version for version in rows.order_by()}
     for version in versions.values():

@@ -46,6 +46,7 @@ RECORD = Fields(
 )
 IDENTITY = "it is the record of which this is a version"
 PERIOD = "period_from period_to continues_from"
+OF_A_CHANGE = {"only a change has it, and test_one_change.py prints those": "period_began change_kind"}
 
 
 def with_partner(fields):
@@ -61,7 +62,7 @@ def with_grounds(code):
     return RECORD.but(
         shown=f"{PERIOD} kinds kinds_other grounds ground_law ground_reason use_forms use_forms_other number_data",
         left_out={OF_THE_ORDINANCE: "criterion criterion_article criterion_type council_date consultation_number"},
-        steers={"it sets the day from which the record is in force": "applied_on"},
+        steers={"it sets the day from which the record is in force": "applied_on", **OF_A_CHANGE},
         values=boxes
         | {
             "grounds": each_alone(kind.act_grounds),
@@ -81,7 +82,7 @@ FIELDS = {
         shown=f"{PERIOD} subject work items media volume protection subcontracts contract_number contract_from "
         "arrangement contract_to contract_renewal contract_method clauses_signed_on return_certificate_on",
         left_out={NO_BOX: "last_inspected_on corrected_names"},
-        steers={IDENTITY: "outsourcing"},
+        steers={IDENTITY: "outsourcing", **OF_A_CHANGE},
     ),
     "out-of-purpose": with_grounds("out-of-purpose").but(
         shown="providing_number providing_department_name providing_activity_name",

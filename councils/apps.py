@@ -21,6 +21,7 @@ class CouncilsConfig(AppConfig):
         from councils.keeping import register_purposes
         from councils.letters.paper_kind import CouncilLetters
         from councils.letters.sheets import register_letters
+        from councils.letters.uploads import published_opinion_uploads
         from councils.meetings import search_meetings
         from councils.meetings.deadlines import awaited_meeting, review_deadline
         from councils.meetings.paper_kinds import Convocations, PublishedMinutes
@@ -55,6 +56,7 @@ class CouncilsConfig(AppConfig):
         register_packet()
         register_purposes()
         exposures.register(distributed_uploads)
+        exposures.register(published_opinion_uploads)
         search.register_documents()
         search_meetings.register_documents()
         search_minutes.register_documents()

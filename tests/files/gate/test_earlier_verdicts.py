@@ -4,17 +4,22 @@ import pytest
 from django.urls import reverse
 
 from assessments.services.public_entries import show_assessment
+from councils.letters.services.publication import withhold_opinion
 from files.gate import services as gate
+from files.gate.models import EDITION
 from files.gate.queries import clean_keys, known_inspection
 from files.models import ExposureReview, FileInspection, StoredFile
 from files.services import content_of, store
 from history.writing import SYSTEM
 from organization.models import Role
+from tests.councils import letters
+from tests.councils.sittings import sitting
 from tests.files.gate.test_exposures import run_review
 from tests.files.gate.test_ways_out import BLACKED_OUT, assessment_with, download, open_meeting, uploaded_paper
 from tests.files.gate.uploads import distributed_without_gate, outside
 from tests.home.dashboards import tasks
 from tests.organization.factories import person
+from tests.seeds import seed_layouts
 from tests.visiting import Visitor
 from tests.wards import shared
 
@@ -124,3 +129,24 @@ def test_copies_are_made_again_and_the_task_names_what_has_left_in_them(office):
     listed = [line["file"] for line in ExposureReview.objects.get(is_open=True).exposures]
     assert (sorted(listed), len(tasks(office, "exposures"))) == ([uploads[0].pk, uploads[1].pk, sheet.file_id], 1)
     assert run_review() == 0
+
+
+@pytest.mark.parametrize("fate", ["published", "withheld since", "never published"])
+def test_an_uploaded_opinion_that_has_been_public_is_listed_with_a_new_finding(fate, office):
+    seed_layouts(SYSTEM)
+    ExposureReview(pk=ExposureReview.BEFORE_THE_GATE, is_open=False).store_as(SYSTEM, action="inspect_file")
+    draft = letters.opinion_draft(sitting())
+    draft.store_as(
+        SYSTEM,
+        action="edit_council_letter",
+        upload=store("答申.pdf", BLACKED_OUT, actor=SYSTEM, purpose="council-opinions"),
+    )
+    verdict = earlier_verdict(draft.upload, edition=EDITION)
+    opinion = letters.issued(draft) if fate == "never published" else letters.published(draft)
+    if fate != "published":
+        withhold_opinion(opinion, reason="見本", actor=SYSTEM)
+    verdict.store_as(SYSTEM, action="inspect_file", edition=EDITION - 1)
+    run_review()
+    listed = [line["url"] for review in ExposureReview.objects.filter(is_open=True) for line in review.exposures]
+    assert listed == ([] if fate == "never published" else [opinion.get_absolute_url()])
+    assert len(tasks(office, "exposures")) == len(listed)

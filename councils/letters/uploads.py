@@ -1,0 +1,19 @@
+"""Tells the gate which uploaded 答申書 have been on the public pages."""
+
+from collections.abc import Iterator
+
+from django.db.models import OuterRef, Subquery
+
+from councils.models import OpinionPublication
+from files.gate.sent_uploads import SentUpload
+
+
+def published_opinion_uploads() -> Iterator[SentUpload]:
+    """One that was withheld or replaced since has been public all the same."""
+    shown = OpinionPublication.history.filter(id=OuterRef("pk"), published_on__isnull=False).order_by("history_id")
+    publications = OpinionPublication.objects.filter(published_on__isnull=False).select_related("letter__upload")
+    for publication in publications.annotate(first_shown=Subquery(shown.values("history_date")[:1])).order_by("pk"):
+        letter = publication.letter
+        if letter.upload is not None:
+            url = letter.get_absolute_url()
+            yield SentUpload(letter.upload, str(letter), url, publication.first_shown, is_whole=True)

@@ -48,6 +48,7 @@ class ItemForm(WardForm):
     presenter = forms.CharField(
         label="説明担当課", required=False, max_length=200, help_text="例：高齢社会対策課・介護保険課"
     )
+    is_oral = forms.BooleanField(label="口頭で報告する（資料なし）", required=False)
     is_closed = forms.BooleanField(label="この議題を非公開にする", required=False)
     closed_ground = text_box("非公開の理由", required=False)
     optional_notes = {"closed_ground": "非公開のときは必須"}
@@ -67,6 +68,11 @@ class ItemForm(WardForm):
 
 class EditItemForm(ItemForm, RowForm):
     """議題の編集."""
+
+    def __init__(self, *args: Any, is_asked: bool = False, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        if is_asked:
+            del self.fields["is_oral"]
 
     @classmethod
     def of(cls, item: AgendaItem) -> dict[str, Any]:
@@ -168,6 +174,10 @@ class AddItemForm(ItemForm):
             given["title"] = given.get("title") or amendment.title
         elif given.get("title") == "":
             self.add_error("title", "議題を入力してください。")
+        block = self._blocks.get(given.get("block", ""))
+        kind = block.kind if block else given.get("block")
+        if given.get("is_oral") and (given.get("matter") or kind == BlockKind.CONSULTATION):
+            self.add_error("is_oral", "諮問と、資料が付く対象は、口頭にできません。選択を外してください。")
         if given.get("amendment") and given.get("subject") != Subject.AMENDMENT:
             self.add_error("amendment", "条例改正は、種類が「条例改正」の場合に限り選択できます。")
         return given

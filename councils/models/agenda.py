@@ -100,6 +100,7 @@ class AgendaItem(CountedSaves, OfMeeting, TrackedModel):
     presenter = models.CharField("説明担当課", max_length=200, blank=True)
     # Who explained it at the meeting, by title. Only a person enters it.
     explainer = models.CharField("説明者", max_length=60, blank=True, default="")
+    is_oral = models.BooleanField("口頭", default=False)
     consultation = models.ForeignKey(
         Consultation, models.PROTECT, null=True, blank=True, related_name="items", verbose_name="諮問"
     )
@@ -170,8 +171,19 @@ class AgendaItem(CountedSaves, OfMeeting, TrackedModel):
         return self.subject == Subject.FREE and self.block.kind == BlockKind.OTHER
 
     @property
+    def is_oral_report(self) -> bool:
+        """The mark does not count once the item has become a 諮問."""
+        return self.is_oral and self.block.kind != BlockKind.CONSULTATION
+
+    @property
+    def goes_without_paper(self) -> bool:
+        return self.may_be_oral or self.is_oral_report
+
+    @property
     def needs_paper(self) -> bool:
         """Whether the packet waits for its paper. A typed report, or one on a 要対応事項, may be oral."""
+        if self.is_oral_report:
+            return False
         is_typed = self.subject in (Subject.FREE, Subject.FOLLOW_UP)
         return not is_typed or self.block.kind == BlockKind.CONSULTATION
 

@@ -204,10 +204,12 @@ def without_paper(parts: Sequence[Part]) -> Iterator[Obstacle]:
             words = f"案件の資料に資料番号がありません：{item.title}"
             page = reverse("meeting_papers", args=[item.meeting_id])
             yield Obstacle(words, page, is_advice=bool(line.papers), action="number_file_papers")
-        elif not line.papers and proposal is not None:
+        elif line.papers or item.goes_without_paper:
+            continue
+        elif proposal is not None:
             words = f"資料がありません：{item.title}（資料一式には記録票のみ入ります）"
             yield Obstacle(words, reverse("meeting_papers", args=[item.meeting_id]), is_advice=True)
-        elif not line.papers and not item.may_be_oral:
+        else:
             page = reverse("add_meeting_paper", args=[item.meeting_id])
             words = f"資料がありません：{item.title}"
             if item.incident_id:

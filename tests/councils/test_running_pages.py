@@ -7,6 +7,7 @@ from django.urls import reverse
 from django.utils import timezone
 
 from councils.meetings.services.attendance import call_members
+from councils.meetings.services.outcomes import record_outcome
 from councils.minutes.services.minutes import begin_minutes
 from councils.models import Outcome, Result
 from history.writing import SYSTEM
@@ -18,6 +19,7 @@ from tests.councils.sittings import consulted, sitting, told
 from tests.organization.factories import person
 from tests.records.factories import accepted
 from tests.seeds import seed_layouts
+from tests.visiting import Visitor, words_of
 from tests.wards import shared
 
 pytestmark = pytest.mark.django_db
@@ -52,6 +54,19 @@ def test_an_outcome_is_recorded_and_taken_back_on_the_pages(secretary, meeting, 
     assert secretary.post(undo, {"reason": ""}).status_code == 422
     assert secretary.post(undo, {"reason": "記入の誤り"}).status_code == 303
     assert Proposal.objects.get().status == "scheduled"
+
+
+def test_one_press_records_the_reports_that_the_page_showed_without_a_result(staff, meeting):
+    deferred, *heard = (told(meeting, title) for title in ("持越し", "監査", "研修"))
+    record_outcome(deferred, result=Result.CONTINUED, actor=SYSTEM)
+    letters.asked(meeting)
+    visitor = Visitor(staff)
+    page = visitor.open(reverse("run_meeting", args=[meeting.pk]))
+    told(meeting, "後から追加した報告")
+    (button,) = (one for one in page.buttons() if words_of(one) == "未記録の報告2件を「報告（了承）」で記録")
+    assert "未記録の報告1件" in visitor.press(page, button).response.text
+    results = dict(Outcome.objects.values_list("item", "result"))
+    assert results == {deferred.pk: Result.CONTINUED} | {item.pk: Result.REPORTED for item in heard}
 
 
 def test_an_undone_result_comes_back_in_the_form_and_its_page_names_the_public_opinion(secretary, meeting):

@@ -48,6 +48,7 @@ EVENT_BUTTONS = {
     ("report_authority_loss", "資格喪失の届出を登録"): "DisclosureRequest.authority_lost_on Outcome.decided_on",
     ("report_measure", "完了を報告"): "Measure.done_on",
     ("review_new_facts", "内容を確認した"): "",
+    ("run_meeting", "未記録の報告#件を「報告（了承）」で記録"): "Outcome.decided_on",
     ("settle_audit", "結果を確定"): "",
     ("settle_incident", "この内容で受け付けて終了"): "DutyAnswer.answered_on Incident.ended_on",
     ("settle_request_correction", "補正を受け付けた"): "RequestCorrection.corrected_on",

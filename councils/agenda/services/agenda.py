@@ -151,6 +151,7 @@ def add_item(
     token: UUID | None = None,
     incident: Incident | None = None,
     point: str = "",
+    is_oral: bool = False,
 ) -> AgendaItem:
     """議題の追加, at the end of its block; the same `token` again gives the first one back.
 
@@ -170,6 +171,7 @@ def add_item(
         amendment=amendment,
         incident=incident,
         point=point,
+        is_oral=is_oral,
         is_public=is_public,
         closed_ground=closed_ground,
         token=token,
@@ -249,8 +251,9 @@ def edit_agenda_item(
     actor: Actor,
     is_public: bool = True,
     closed_ground: str = "",
+    is_oral: bool | None = None,
 ) -> AgendaItem:
-    """議題の編集: its words, who presents, whether the public may stay.
+    """議題の編集: its words, who presents, whether the public may stay. Without `is_oral` that mark stays.
 
     Raises StaleEdit, ValidationError (非公開 without ground).
     """
@@ -261,6 +264,8 @@ def edit_agenda_item(
     _retitle_paper(item, title, actor, "edit_agenda_item")
     item.title = title
     item.presenter = presenter
+    if is_oral is not None:
+        item.is_oral = is_oral
     item.is_public = is_public
     item.closed_ground = "" if is_public else closed_ground
     return item.store_as(actor, action="edit_agenda_item")

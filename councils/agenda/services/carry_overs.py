@@ -18,7 +18,10 @@ from files.services import content_of
 from history.writing import Actor
 from records.states import SETTLED
 
-_COPIED = ("title", "subject", "presenter", "amendment", "incident", "is_public", "closed_ground", "proposal", "point")
+_COPIED = (
+    "title", "subject", "presenter", "amendment", "incident", "is_public", "closed_ground", "proposal", "point",
+    "is_oral",
+)  # fmt: skip
 _PUT_OFF = Q(is_removed=False, outcome__result=Result.CONTINUED, outcome__is_undone=False)
 _CANCELLED = Q(meeting__status=MeetingStatus.CANCELLED)
 

@@ -256,6 +256,9 @@ class EditAgendaItemView(ItemFormView):
     service = services.edit_agenda_item
     heading = "議題の編集"
 
+    def form_options(self) -> dict[str, bool]:
+        return {"is_asked": self.object.block.kind == BlockKind.CONSULTATION}
+
 
 class RemoveAgendaItemView(ItemFormView):
     form_class = RemoveForm

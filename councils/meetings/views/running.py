@@ -24,9 +24,10 @@ from councils.meetings.services.attendance import record_presence, stretches_of
 from councils.meetings.stretches import format_stretches
 from councils.meetings.views.frame import MeetingPage, Roster
 from councils.meetings.views.steps import MeetingFormView, find_meeting
-from councils.models import Attendance, Meeting, MeetingStatus, Method, Minutes, Outcome, Result
+from councils.models import AgendaItem, Attendance, BlockKind, Meeting, MeetingStatus, Method, Minutes, Outcome, Result
 from councils.models.votes import APPROVALS
 from organization import rules
+from records.states import Status
 from web.forms import ReasonForm
 from web.refusals import refusals_in
 
@@ -188,6 +189,7 @@ def day_page(request: HttpRequest, meeting: Meeting, *, roster: Roster | None = 
         ),
         "has_open_items": has_open_items,
         "open_items": sum(line.outcome is None for line in page.lines),
+        "open_reports": _open_reports(parts),
         "lacks_quorum": fewest < (needed or 0) and not is_unrecorded,
         "is_unrecorded": is_unrecorded,
         "members": len(roll),
@@ -205,6 +207,13 @@ def day_page(request: HttpRequest, meeting: Meeting, *, roster: Roster | None = 
     return answer_form(
         request, "councils/meeting/day.html", context, invalid=any(form.is_bound for form in sent.values())
     )
+
+
+def _open_reports(parts: list[agenda.Part]) -> list[AgendaItem]:
+    """Return the 報告 without a result, but those of withdrawn proposals, which cannot be heard."""
+    lines = [line for part in parts if part.block.kind == BlockKind.REPORT for line in part.lines]
+    items = [line.item for line in lines if line.outcome is None]
+    return [item for item in items if item.proposal is None or item.proposal.status != Status.WITHDRAWN]
 
 
 def _late_or_early(roll: list[Attendance]) -> list[str]:

@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from datetime import date
 from typing import TYPE_CHECKING, Any
 
-from django.db.models import Model, QuerySet
+from django.db.models import Model, Q, QuerySet
 from django.forms import Field
 from django.urls import reverse
 
@@ -57,6 +57,7 @@ class PaperKind:
     ways         how it is sent, the usual way first; none for what is published, and not in the register
     print_route  that of its PDF
     refresh_action     the rule of the button that takes the new facts
+    blank_number_note  what a blank 文書番号 does; with it, the step that ends the draft asks for the number
     is_dated_at_issue  whether it has `set_day`
     is_resent_as_new   whether a paper that came back is drafted again, because it bears an address and periods
     subject_models     the tables whose writes can leave a draft without its subject (`orphans`)
@@ -75,6 +76,7 @@ class PaperKind:
     ways: Sequence[str] = ()
     can_be_corrected = False
     refresh_action = "refresh_dispatch"
+    blank_number_note = ""
     is_dated_at_issue = is_resent_as_new = False
     subject_models: Collection[type[Model]] = ()
 
@@ -119,6 +121,10 @@ class PaperKind:
     def describe(self, row: Any, options: Options) -> Description:
         """For the register."""
         raise NotImplementedError
+
+    def with_typed_number(self) -> Q:
+        """Match its dispatches, but those whose 文書番号 the application gave."""
+        return Q(kind=self.code)
 
     def notice_name(self, dispatch: "Dispatch") -> str:
         """What a notice calls it; that leaves by mail, and outlives the case."""
@@ -230,6 +236,10 @@ class PaperKind:
 
     def take_sending_answers(self, row: Any, answers: Mapping[str, Any], on: date, actor: Actor) -> str:
         """Act on them once the sending is recorded, and return a sentence that says what was done."""
+        return ""
+
+    def url_after_sending(self, row: Model) -> str:
+        """Return where its first sending leads on to; empty for the page from which the user came."""
         return ""
 
     def revocation_note(self, row: Any) -> str:

@@ -8,6 +8,8 @@ from common.validators import long_text
 from councils.keeping import UPLOADS
 from councils.letters.drafting import SECTIONS
 from councils.models import CouncilLetter
+from dispatches import kinds
+from dispatches.numbers import NUMBER, number_field
 from files.forms import CheckedFileField
 from organization.models import Department
 from organization.municipality import organ_name
@@ -55,7 +57,6 @@ class LetterForm(LockedForm):
         ("別に作成したPDFの添付", ("upload", "removes_upload")),
     )
 
-    document_number = forms.CharField(label="文書番号", max_length=60, required=False)
     paper_day = day_box("書類の日付")
     title = forms.CharField(label="件名", max_length=300)
     question = text_box("諮問事項", validators=[long_text])
@@ -73,7 +74,8 @@ class LetterForm(LockedForm):
 
     def __init__(self, *, letter: CouncilLetter, **kwargs: object) -> None:
         super().__init__(**kwargs)
-        names = ["document_number", "paper_day", "title"]
+        self.fields[NUMBER] = number_field(kinds.get(letter.PAPER_KIND), letter, {})
+        names = [NUMBER, "paper_day", "title"]
         if letter.upload is None:
             names += [*SECTIONS[letter.kind], "addressee", "sender", "has_seal"]
         self.fields = {name: self.fields[name] for name in [*names, "lock"]}

@@ -8,6 +8,7 @@ from django.db.models import Case, QuerySet, Value, When
 from common.wareki import format_date
 from councils.letters import drafting, queries
 from councils.letters.services import drafts, issues
+from councils.letters.steps import next_url
 from councils.models import CouncilLetter, Distribution, LetterKind, MeetingPaper, MeetingStatus
 from dispatches.kinds import COUNCIL, Description, LayoutUse, Options, PaperKind, finished_page
 from dispatches.models import Approval, Dispatch, Status, Way
@@ -34,6 +35,7 @@ class CouncilLetters(PaperKind):
     ways = (Way.VISIT, Way.MEETING, Way.MAIL, Way.LETTER, Way.OTHER)
     can_be_corrected = True
     is_dated_at_issue = True
+    blank_number_note = "空欄のときは、番号なしで発出します。"
 
     def describe(self, row: CouncilLetter, options: Options) -> Description:
         """The secretariat issues an opinion, whichever 実施機関 has asked."""
@@ -75,10 +77,15 @@ class CouncilLetters(PaperKind):
         issues.require_ready(row)
 
     def cautions(self, row: CouncilLetter) -> Iterator[str]:
+        if not row.document_number:
+            yield "文書番号は、未入力です。決裁すると、番号なしで発出されます。"
         if row.upload_id:
             yield "別に作成したPDFを発出します。PDFを開いて、内容を確認してください。"
         for upload in flagged([row.upload]):
             yield f"「{upload.stored.name}」は、{upload.state}"
+
+    def url_after_sending(self, row: CouncilLetter) -> str:
+        return next_url(row)
 
     def case_began_on(self, row: CouncilLetter) -> date:
         return row.item.meeting.held_on if row.is_opinion else date.min

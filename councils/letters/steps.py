@@ -7,14 +7,15 @@ from django.urls import reverse
 from common.publication import pending_note
 from common.wareki import format_date
 from councils.letters import drafting, obstacles, queries
+from councils.meetings.sections import PREPARATION, RESULTS
 from councils.models import CouncilLetter
 from dispatches import kinds
 from dispatches.models import Status
 from dispatches.services.approvals import Standing
-from dispatches.steps import UNDER_WAY, paper_step, request_step
+from dispatches.steps import UNDER_WAY, paper_step
 from files.gate.queries import flagged
 from history.facts import REFRESH, summary
-from web.steps import Button, Link, Step
+from web.steps import Button, Link, Step, current
 
 
 def letter_steps(letter: CouncilLetter, *, with_publication: bool = True) -> list[Step]:
@@ -28,6 +29,23 @@ def letter_steps(letter: CouncilLetter, *, with_publication: bool = True) -> lis
     if letter.is_opinion and with_publication:
         steps.append(_publication(letter))
     return steps
+
+
+def next_url(letter: CouncilLetter) -> str:
+    """Return the page of the letter's next step, or its meeting's where it waits or is done."""
+    letter = CouncilLetter.objects.with_dispatch().get(pk=letter.pk)
+    steps = letter_steps(letter)
+    if not steps or steps[0].is_open:
+        return str(letter.get_absolute_url())  # it says what is wrong
+    step = current(steps)
+    if step is None or step.button is None:
+        return meeting_url(letter)
+    return step.button.url
+
+
+def meeting_url(letter: CouncilLetter) -> str:
+    item = drafting.source_item(letter) or letter.item
+    return reverse(RESULTS if letter.is_opinion else PREPARATION, args=[item.meeting_id])
 
 
 def _url(route: str, letter: CouncilLetter) -> str:
@@ -96,7 +114,7 @@ def _issue(letter: CouncilLetter, *, is_next: bool) -> Step:
     step = replace(step, note=note, button=Button(f"{name}を発出", url))
     standing = Standing.of(kinds.get(letter.PAPER_KIND), letter)
     if standing.may_submit and not standing.may_record:
-        return request_step(step, url)
+        return replace(step, button=Button("決裁依頼", url, only_asks=True))
     return step
 
 

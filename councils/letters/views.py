@@ -2,6 +2,7 @@
 
 from functools import cached_property
 
+from django.db import transaction
 from django.forms import BaseForm
 from django.http import HttpResponse
 from django.shortcuts import render
@@ -13,10 +14,12 @@ from common.repeated_reads import shares_reads
 from common.views import go_to
 from councils.letters import drafting, forms, obstacles, queries
 from councils.letters.services import drafts, issues, publication
-from councils.letters.steps import letter_steps
+from councils.letters.steps import letter_steps, meeting_url, next_url
 from councils.meetings.views.steps import MeetingFormView, MeetingPartMixin
 from councils.models import AgendaItem, CouncilLetter, LetterKind, OpinionPublication
 from dispatches import kinds
+from dispatches.models import SUBMITTED
+from dispatches.numbers import NUMBER
 from dispatches.services.approvals import Standing
 from dispatches.views.mixins import IssueMixin
 from files.gate.queries import flagged
@@ -105,7 +108,7 @@ class DraftConsultationLetterView(MeetingPartMixin, MeetingFormView):
         if obstacles.needs_ground(result) and result.upload_id is None:
             return reverse("choose_ground", args=[self.object.pk])
         if result.is_opinion and result.upload_id is None and not obstacles.unfinished_text(result):
-            return str(result.get_absolute_url())
+            return next_url(result)
         return reverse("edit_council_letter", args=[result.pk])
 
 
@@ -122,13 +125,24 @@ class LetterFormView(ServiceFormView):
 
 
 class LetterPreviewView(LetterFormView):
-    """Shows the letter beside the form."""
+    """Shows the letter beside the form of one step, which leads straight to the next."""
 
     template_name = "councils/letter_step.html"
 
+    def get_back_url(self) -> str:
+        return meeting_url(self.object)
+
+    def get_next_url(self, result: object) -> str:
+        return next_url(self.object)
+
     def page_context(self, form: BaseForm) -> dict[str, object]:
         letter = self.object
-        return {"fragment": sheet_html(letter.sheet_code, letter), "flagged_files": flagged([letter.upload])}
+        return {
+            "letter": letter,
+            "fragment": sheet_html(letter.sheet_code, letter),
+            "flagged_files": flagged([letter.upload]),
+            "may": rules.allowed(self.user, _ACTIONS, letter),
+        }
 
 
 class EditLetterView(LetterFormView):
@@ -136,6 +150,11 @@ class EditLetterView(LetterFormView):
     form_takes = {"letter": "object"}
     service = drafts.edit_council_letter
     heading = "{object}の編集"
+
+    def get_next_url(self, result: CouncilLetter) -> str:
+        if result.stage in SUBMITTED:  # nothing was changed
+            return self.get_back_url()
+        return next_url(result)
 
     def get_explanation(self) -> str:
         if self.object.confirmed_on:
@@ -150,7 +169,7 @@ class ConfirmOpinionView(LetterPreviewView):
     submit_label = "記録"
 
     def get_explanation(self) -> str:
-        return forms.day_note(self.object)
+        return f"下書きをPDFまたはWordで会長に示し、確認を受けた後に記録します。{forms.day_note(self.object)}"
 
     def get_initial(self) -> dict[str, str]:
         return {"confirmed_by": drafting.chair_of(self.object.consultation.body, self.today)}
@@ -171,6 +190,21 @@ class IssueLetterView(IssueMixin, LetterPreviewView):
     heading = "{object}の発出"
     submit_label = "発出"
     success_message = "{object}を発出しました。"
+
+    def asks_number(self) -> bool:
+        """The number is approved with the letter, so from the 決裁依頼 on it is changed by 編集."""
+        return self.standing.approval not in SUBMITTED or NUMBER in self.request.POST
+
+    @transaction.atomic
+    def take(self, form: forms.IssueForm) -> CouncilLetter:
+        number = form.cleaned_data.pop(NUMBER, "")
+        if NUMBER in form.data and number != self.object.document_number:
+            self.object = drafts.edit_council_letter(
+                self.object, values={NUMBER: number}, lock=self.object.lock, actor=self.user
+            )
+            del self.standing
+        letter: CouncilLetter = super().take(form)
+        return letter
 
 
 class DropLetterView(LetterFormView):

@@ -3,7 +3,6 @@
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from datetime import date
-from urllib.parse import urlencode
 
 from django.urls import reverse
 
@@ -26,11 +25,18 @@ class LetterCell:
     is_outgoing: bool = False
     warning: str = ""  # what keeps the letter from being finished, or makes an issued one wrong
 
+    @property
+    def is_unissued(self) -> bool:
+        """Say whether the letter is a draft, or is owed and not yet begun."""
+        if self.letter is not None:
+            return self.letter.is_draft
+        return self.step is not None and not self.step.optional
+
 
 def letter_cells(
-    meeting: Meeting, lines: Sequence[Line], kind: LetterKind, *, may_write: bool, today: date, page: str
+    meeting: Meeting, lines: Sequence[Line], kind: LetterKind, *, may_write: bool, today: date
 ) -> dict[int, LetterCell]:
-    """Return the cells by the keys of their items. An item that needs no letter has none. Presses return to `page`."""
+    """Return the cells by the keys of their items. An item that needs no letter has none."""
     lines = [line for line in lines if line.item.consultation_id]
     if kind == LetterKind.OPINION:
         lines = [line for line in lines if line.outcome and line.outcome.result in queries.DECISIONS]
@@ -46,7 +52,7 @@ def letter_cells(
     for line in lines:
         letter = letters.get(line.item.consultation_id)
         if letter is not None:
-            cells[line.item.pk] = _begun(letter, page) if may_write else LetterCell(letter)
+            cells[line.item.pk] = _begun(letter) if may_write else LetterCell(letter)
         elif queries.has_letters(line.item):
             cells[line.item.pk] = LetterCell(step=_first_step(meeting, line, kind, today) if may_write else None)
     return cells
@@ -65,7 +71,7 @@ def _first_step(meeting: Meeting, line: Line, kind: LetterKind, today: date) -> 
     return Step(f"{kind.label}（{line.item.consultation}）", optional=not is_owed, button=button)
 
 
-def _begun(letter: CouncilLetter, page: str) -> LetterCell:
+def _begun(letter: CouncilLetter) -> LetterCell:
     steps = letter_steps(letter, with_publication=letter.stage == Status.SENT)
     step = current(steps)
     if steps and steps[0].is_open and (step is None or not letter.is_draft):
@@ -76,8 +82,7 @@ def _begun(letter: CouncilLetter, page: str) -> LetterCell:
     button = step.button
     step = replace(step, title=str(letter))
     if button.only_asks:
-        returning = replace(button, url=f"{button.url}?{urlencode({'next': page})}")
-        return LetterCell(letter, replace(step, button=returning))
+        return LetterCell(letter, step, is_outgoing=True)
     is_cleared = letter.stage == Approval.APPROVED or approval_mode() == Mode.NONE
     if is_cleared and button.url == reverse("issue_council_letter", args=[letter.pk]):
         return LetterCell(letter, replace(step, button=replace(button, label="発出")), is_outgoing=True)

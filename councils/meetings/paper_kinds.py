@@ -53,12 +53,16 @@ class Convocations(PaperKind):
     print_route = "print_convocation"
     ways = (Way.MAIL, Way.LETTER, Way.VISIT, Way.OTHER)
     subject_models = (Meeting,)
+    blank_number_note = "空欄のときは、通知の年度内の連番を付けます。"
 
     def describe(self, row: Any, options: Options) -> Description:
         """Of the next notice, unless the row has `issued_on`: then of the one that is stored."""
         day = getattr(row, "issued_on", None)
         number = Convocation.objects.get(meeting=row).document_number if day else options.get("document_number", "")
         return Description(f"{row}の開催通知", organ_name(), day or timezone.localdate(), number)
+
+    def with_typed_number(self) -> Q:
+        return Q(kind=self.code, options__document_number__regex=".")
 
     def page(self, row: Any, options: Options) -> str:
         """Its day, and a number that the program gives, are filled in at the issue."""

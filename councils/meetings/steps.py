@@ -124,7 +124,7 @@ class MeetingSteps:
             note += f"自治体の{unset}が未設定のため、問合せ先に入りません。管理者に設定を依頼してください。"
         step = Step(_NOTICE, note=note, button=self._button("convene_meeting", "開催通知を発出"))
         if awaits_request(convening.PAPER_KIND, meeting):
-            return self._notice_at("決裁", replace(request_step(step, url, "開催通知の決裁依頼"), links=links))
+            return self._notice_at("決裁", replace(request_step(step, url), links=links), "outgoing")
         if approval_mode() == Mode.NONE:
             return self._notice_at("発出", replace(step, links=links), "outgoing")
         return self._notice_at("決裁", step)
@@ -137,7 +137,9 @@ class MeetingSteps:
             return self._notice_at("送付", step)
         is_unchanged = not dispatch.paper_kind.changes(self.meeting, dispatch)
         if dispatch.stage == LAPSED and is_unchanged and awaits_request(convening.PAPER_KIND, self.meeting):
-            return self._notice_at("決裁", request_step(step, self._url("convene_meeting"), "開催通知の決裁依頼"))
+            number = dispatch.options.get("document_number", "")
+            again = request_step(step, self._url("convene_meeting"), "開催通知の決裁依頼", document_number=number)
+            return self._notice_at("決裁", again)
         if dispatch.stage == Approval.APPROVED and is_unchanged:
             return self._notice_at("発出", replace(step, note=""), "outgoing")
         return self._notice_at("決裁", step)

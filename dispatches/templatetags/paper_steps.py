@@ -10,8 +10,10 @@ from django.utils import timezone
 from dispatches import kinds
 from dispatches.forms import ISSUING, LEFT, SendingForm
 from dispatches.models import LAPSED, Approval, Dispatch, Status
+from dispatches.numbers import NUMBER, number_field
 from dispatches.services.approvals import Standing
 from organization import rules
+from web.forms import StepForm
 
 register = template.Library()
 
@@ -33,9 +35,12 @@ def present_step(context: template.Context, code: str, row: Model, primary: bool
     if newest is None or newest.status == Status.DRAFT:
         standing = Standing.of(kind, row)
         issue_url = kind.issue_url(standing.dispatch)
+        step = _draft_step(standing) if rules.may_on(request.user, kind.action, row) else ""
+        if kind.blank_number_note and step in ("submit", "issue") and not standing.is_approved:
+            values["form"] = _number_form(standing)
         return values | {
             "stage": LAPSED if standing.is_void else standing.dispatch.stage,
-            "step": _draft_step(standing) if rules.may_on(request.user, kind.action, row) else "",
+            "step": step,
             "url": f"{issue_url}?{back}",
             "left_url": f"{issue_url}?{ISSUING}={LEFT}&{back}",
         }
@@ -48,6 +53,12 @@ def present_step(context: template.Context, code: str, row: Model, primary: bool
         )
         values |= {"step": "send", "form": form, "url": f"{reverse('record_sending', args=[newest.pk])}?{back}"}
     return values
+
+
+def _number_form(standing: Standing) -> StepForm:
+    form = StepForm(auto_id=f"{standing.kind.code}-{standing.dispatch.row}-%s")
+    form.fields[NUMBER] = number_field(standing.kind, standing.row, standing.options)
+    return form
 
 
 def _draft_step(standing: Standing) -> str:

@@ -162,6 +162,11 @@ class RecordSendingView(DispatchFormView):
     def get_back_url(self) -> str:
         return return_url(self.request) or super().get_back_url()
 
+    def get_next_url(self, result: Dispatch) -> str:
+        is_first = self.object.sent_on is None  # as it was read before the step
+        following = self.object.paper_kind.url_after_sending(self.paper) if is_first else ""
+        return following or self.get_back_url()
+
     def page_context(self, form: SendingForm) -> dict[str, str]:
         return {"pdf_url": self.object.paper_kind.pdf_url(self.object)}
 

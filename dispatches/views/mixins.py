@@ -21,6 +21,7 @@ from dispatches.bundles import sheets_html
 from dispatches.forms import ISSUING, LEFT, PRINT, SENT, approval_fields, left_fields, released_fields, take_particulars
 from dispatches.kinds import Options
 from dispatches.models import Approval, Dispatch, Mode, approval_mode
+from dispatches.numbers import NUMBER, number_field
 from dispatches.previews import DatedPreview, dated_preview
 from dispatches.register import with_same_number
 from dispatches.services.approvals import Standing, lapse_if_changed, submit_paper
@@ -116,14 +117,24 @@ class IssueMixin(ServiceFormView):
 
     def get_form(self, form_class: Any = None) -> Any:
         form = self._with_questions(super().get_form(form_class))
-        if self.request.POST.get(ISSUING) == AS_OFFERED:
+        sent = self.request.POST
+        if AS_OFFERED in (sent.get(ISSUING), sent.get(SUBMIT)):
             form.data = {name: form.get_initial_for_field(field, name) for name, field in form.fields.items()}
+            if NUMBER in sent:
+                form.data[NUMBER] = sent[NUMBER]
+            if SUBMIT in sent:
+                form.data[SUBMIT] = AS_OFFERED
         return form
+
+    def asks_number(self) -> bool:
+        return bool(self.standing.kind.blank_number_note)
 
     def _with_questions(self, form: StepForm) -> StepForm:
         standing = self.standing
         form.initial = {**form.initial, **standing.dispatch.options}
         ways = standing.kind.ways_of(self.object)
+        if self.asks_number():
+            form.fields = {NUMBER: number_field(standing.kind, self.object, standing.options)} | form.fields
         if self.has_left and ways:
             form.fields = left_fields(ways) | form.fields
         if standing.may_record:
@@ -176,7 +187,7 @@ class IssueMixin(ServiceFormView):
             lapse_if_changed(standing.dispatch)
 
     def post(self, request: HttpRequest, *args: Any, **kwargs: Any) -> HttpResponse:
-        if request.POST.get(SUBMIT) != AS_OFFERED:
+        if request.POST.get(SUBMIT) != AS_OFFERED or NUMBER in request.POST:
             return super().post(request, *args, **kwargs)
         is_asked = ask_approval(request, self.paper_kind, self.object, self._printed(self.get_initial()))
         return go_to(request, (return_url(request) or self.get_back_url()) if is_asked else request.path)

@@ -19,6 +19,7 @@ from common.repeated_reads import shares_reads
 from common.views import go_to
 from dispatches.forms import ISSUING, LEFT
 from dispatches.models import Mode, approval_mode
+from dispatches.numbers import show_last_number
 from dispatches.services.approvals import Standing
 from dispatches.steps import SUBMIT
 from dispatches.views.mixins import IssueMixin, SubmitMixin
@@ -245,6 +246,7 @@ class EditStatementView(StatementView, ServiceFormView):
     def get_form(self, form_class: Any = None) -> Any:
         form = super().get_form(form_class)
         ask(form.fields["paper_day"], required=False)
+        show_last_number(form, "number", STATEMENTS, self.object)
         return form
 
     def validate(self, form: Any) -> bool:
@@ -269,6 +271,11 @@ class CompleteStatementView(SubmitMixin, WordedStatementView):
     submit_label = "保存して確認"
     success_message = ""
     template_name = "incidents/complete_statement.html"
+
+    def get_form(self, form_class: type[CompleteStatementForm] | None = None) -> CompleteStatementForm:
+        form: CompleteStatementForm = super().get_form(form_class)
+        show_last_number(form, "number", STATEMENTS, self.object)
+        return form
 
     @cached_property
     def standing(self) -> Standing | None:

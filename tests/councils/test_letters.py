@@ -113,11 +113,12 @@ def public_traces(opinion):
 def test_a_consultation_goes_over_two_meetings_to_its_published_opinion_with_nothing_typed_twice(w):
     """This is case C9."""
 
-    def approve_and_issue(page):
-        press(visitor, page, "決裁依頼")
+    def approve_and_issue(page, number):
+        """Each step leads to the next, and the wait for the 決裁 to the meeting."""
+        waiting = press(visitor, page, "決裁依頼", document_number=number)
+        assert waiting.url.startswith("/council/meetings/")
         follow_task(w.desk.head, "papers_to_approve", "決裁")
-        follow_task(w.secretary, "papers_to_send", "発出して印刷")
-        return follow_task(w.secretary, "papers_to_send", "送付を登録", way="visit")
+        return press(visitor, follow_task(w.secretary, "papers_to_send", "発出して印刷"), "送付を登録", way="visit")
 
     def decide(meeting, **typed):
         board = visitor.open(reverse("run_meeting", args=[meeting.pk]))
@@ -127,7 +128,8 @@ def test_a_consultation_goes_over_two_meetings_to_its_published_opinion_with_not
     choose()
     visitor = Visitor(w.secretary)
     page = press(visitor, visitor.open(reverse("view_agenda", args=[w.meeting.pk])), "諮問書を作成")
-    approve_and_issue(press(visitor, page, "保存", document_number="見本第7号", reasons="手順を改めるため。"))
+    page = approve_and_issue(press(visitor, page, "保存", reasons="手順を改めるため。"), "見本第7号")
+    assert page.url == reverse("view_agenda", args=[w.meeting.pk])
     request = "".join(text_of(content_of(w.item.papers.get().file)).split())
     assert [words for words in (TITLE, "見本甲様", "区長", "第129条", "手順を改めるため") if words not in request] == []
     decide(w.meeting, result=Result.CONTINUED)
@@ -139,19 +141,23 @@ def test_a_consultation_goes_over_two_meetings_to_its_published_opinion_with_not
     assert [*second.papers.values_list("title", "is_ready")] == [("諮問第1号の諮問書", True)]
     decide(second, result=Result.CONDITIONAL, conditions=CONDITIONS)
 
-    follow_task(w.secretary, "opinions_to_draft", "答申書を作成")
+    page = follow_task(w.secretary, "opinions_to_draft", "答申書を作成")
     opinion = CouncilLetter.objects.get(kind=LetterKind.OPINION)
     assert browser(w.clerk).get(opinion.get_absolute_url()).status_code == 404
-    page = follow_task(w.secretary, "council_letter_drafts", "会長の確認を記録")
-    approve_and_issue(press(visitor, page, "記録", confirmed_on=str(TODAY)))
+    assert letter_tasks(w.secretary) == ["council_letter_drafts"]
+    page = press(visitor, page, "記録", confirmed_on=str(TODAY))
+    assert "前回は、見本第7号" in page.response.text
+    page = approve_and_issue(page, "見本第8号")
     notice = Notice.objects.get(user=w.clerk, text__contains="答申書")
     assert CONDITIONS in browser(w.clerk).get(notice.url).text
-    follow_task(w.secretary, "opinions_to_publish", "公開")
+    assert letter_tasks(w.secretary) == ["opinions_to_publish"]
+    assert "公開しない" in map(words_of, page.buttons())
+    assert press(visitor, page, "公開").url == reverse("meeting_results", args=[second.pk])
 
     key = opinion.publication.key
     printed = "".join(text_of(Client().get(reverse("public_opinion_pdf", args=[key])).getvalue()).split())
     expected = [TITLE, "付け見本第7号で受けた諮問第１号", CONDITIONS, f"{w.meeting}（継続審議）", str(second), "見本甲"]
-    assert [words for words in expected if words not in printed] == []
+    assert [words for words in [*expected, "見本第8号"] if words not in printed] == []
     word = visitor.client.get(reverse("export_council_letter", args=[opinion.pk])).getvalue()
     assert CONDITIONS in ZipFile(BytesIO(word)).read("word/document.xml").decode()
     choose(Mode.NONE)
@@ -161,6 +167,23 @@ def test_a_consultation_goes_over_two_meetings_to_its_published_opinion_with_not
         assert "【諮問第１号】" in minutes
         assert str(key) in minutes
     assert (Consultation.objects.count(), letter_tasks(w.secretary)) == (1, [])
+
+
+def test_a_number_that_is_typed_at_the_issue_is_saved_with_it_or_not_at_all(w):
+    letters.issued(letters.edited(letters.drafted(w.item, LetterKind.CONSULTATION), document_number="見本第1号"))
+    draft = letters.confirmed(letters.drafted(letters.decided(w.item)))
+    end_transaction()
+    visitor = Visitor(w.secretary)
+    page = visitor.open(reverse("issue_council_letter", args=[draft.pk]))
+    for number, complaint in (("見本第1号", "同じ番号でよいこと"), ("あ" * 61, "60文字")):
+        page = visitor.press(page, page.primary()[0], {"document_number": number})
+        draft.refresh_from_db()
+        assert (page.status, draft.document_number, draft.is_draft) == (422, "", True)
+        assert complaint in page.response.text
+        assert page.root.xpath("//input[@name='document_number']/@value") == [number]
+    press(visitor, page, "発出して印刷", document_number="見本第2号")
+    draft.refresh_from_db()
+    assert (draft.document_number, dispatch_of(draft).number, draft.confirmed_on) == ("見本第2号", "見本第2号", TODAY)
 
 
 def test_a_continued_item_is_offered_to_a_later_meeting_only(w):

@@ -9,17 +9,20 @@ from django.utils import timezone
 
 from common.wareki import format_date
 from councils.agenda.services.agenda import add_block, add_item
+from councils.meetings.services.convening import convene_meeting
 from councils.meetings.services.outcomes import record_outcome
-from councils.models import Distribution, Result
+from councils.models import Distribution, LetterKind, Result, Subject
 from councils.papers.services import add_paper, distribute
+from dispatches.models import Dispatch
 from history.writing import SYSTEM
 from notices import jobs
 from notices.models import Job
 from organization.models import Role
 from records.sheets.kinds import LINKAGE, OUTSOURCING
 from tests.councils.factories import TermFactory, meeting_of
-from tests.councils.letters import asked
+from tests.councils.letters import asked, drafted
 from tests.councils.sittings import adjourned, sitting, told
+from tests.dispatches.desk import choose, office
 from tests.files.conftest import pdf
 from tests.home.dashboards import tasks
 from tests.organization.factories import person
@@ -187,8 +190,50 @@ def test_a_consultation_letter_is_drafted_issued_and_sent_from_its_row(meeting, 
     item = asked(meeting)
     visitor = Visitor(secretary)
     press(visitor, visitor.open(meeting.get_absolute_url()), "諮問書を作成")
-    page = press(visitor, visitor.open(meeting.get_absolute_url()), "発出して印刷")
-    assert page.url == meeting.get_absolute_url()
+    page = press(visitor, visitor.open(meeting.get_absolute_url()), "発出して印刷", document_number="見本第3号")
+    assert (page.url, item.letters.get().document_number) == (meeting.get_absolute_url(), "見本第3号")
     page = press(visitor, page, "送付を登録", way="visit")
     assert "送付済" in page.response.text
     assert item.papers.get().title == "諮問第1号の諮問書"
+
+
+@pytest.mark.parametrize("waits", ["開催通知", "諮問書"])
+def test_the_packet_is_not_the_main_button_while_a_paper_awaits_its_approval(meeting, waits):
+    secretary = person(Role.SECRETARIAT, office().department)
+    visitor = Visitor(secretary)
+    told(meeting)
+    if waits == "諮問書":
+        item = asked(meeting)
+        add_paper(item, title="概要", text="１ 概要", is_ready=True, actor=SYSTEM)
+        convene_meeting(meeting, actor=SYSTEM)
+        drafted(item, LetterKind.CONSULTATION)
+    choose()
+    page = press(visitor, visitor.open(meeting.get_absolute_url()), "決裁依頼", document_number="見本第4号")
+    assert Dispatch.objects.to_approve().get().number == "見本第4号"
+    assert "資料一式を確定" in map(words_of, page.buttons())
+    assert page.primary() == []
+
+
+@pytest.mark.parametrize(("typed", "shown"), [("見本第5号", True), ("", False)])
+def test_the_last_number_is_shown_only_if_somebody_typed_it(meeting, secretary, typed, shown):
+    convene_meeting(meeting_of(meeting.term, day(10), place="会議室"), document_number=typed, actor=SYSTEM)
+    told(meeting)
+    page = Visitor(secretary).open(meeting.get_absolute_url())
+    assert (f"前回は、{typed}" in page.response.text) == shown
+    assert page.root.xpath("//input[@name='document_number']/@value") == []
+
+
+@pytest.mark.parametrize("subject", [Subject.FREE, Subject.AUDIT])
+def test_an_oral_report_lacks_no_paper(meeting, secretary, subject):
+    item = add_item(add_block(meeting, kind="report", actor=SYSTEM), title="近況", subject=subject, actor=SYSTEM)
+    visitor = Visitor(secretary)
+    assert "資料がありません" in visitor.open(meeting.get_absolute_url()).response.text
+    page = press(visitor, visitor.open(reverse("edit_agenda_item", args=[item.pk])), "保存", is_oral="on")
+    assert [words for words in ("資料がありません", "資料のない報告", "未提出") if words in page.response.text] == []
+    assert "口頭" in words_of(page.root.get_element_by_id(f"item-{item.pk}"))
+    assert "資料一式を確定" in map(words_of, page.buttons())
+
+    adding = visitor.open(reverse("add_agenda_item", args=[meeting.pk]))
+    assert press(visitor, adding, "追加", title="指針", block="consultation", is_oral="on").status == 422
+    press(visitor, adding, "追加", title="予定", is_oral="on")
+    assert meeting.items.get(title="予定").is_oral

@@ -28,6 +28,7 @@ from incidents.models import Incident, Statement, StatementKind
 from incidents.statements.services import issue_statement
 from notices.models import Notice
 from organization.models import Role
+from organization.municipality import organ_name
 from organization.rules import NotPermitted
 from reports.models import AnnualReport
 from reports.services.annual import issue_annual_report
@@ -247,3 +248,13 @@ def test_mail_about_an_incidents_paper_has_its_number_and_leads_to_its_desk(desk
         (user, f"{incident.get_absolute_url()}?paper={desk.prompt.pk}") for user in (desk.head, desk.clerk)
     }
     assert [incident.title in text for text in (*reminded, *(one.text for one in notices))] == [False] * 3
+
+
+def test_an_incidents_paper_shows_the_last_number_beside_its_empty_field(desk):
+    Dispatch(kind="letter", row=0, title="通知", organ=organ_name(), paper_day=TODAY, number="見本第6号").store_as(
+        SYSTEM, action="issue_letter", status="sent"
+    )
+    desk.prompt.store_as(SYSTEM, action="edit_statement", number="")
+    for route in ("edit_statement", "complete_statement"):
+        page = browser(desk.clerk).get(reverse(route, args=[desk.prompt.incident_id, desk.prompt.pk]))
+        assert "前回は、見本第6号" in page.text

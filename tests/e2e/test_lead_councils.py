@@ -46,7 +46,7 @@ def test_from_the_registration_to_the_published_minutes(ward, is_asked):
         follow(page.get_by_role("listitem").filter(has_text=title).get_by_role("button"))
     ward.picture(page, "council-agenda")
     if is_asked:
-        walk.next("開催通知の決裁依頼")
+        walk.next("決裁依頼")
     heads = approve(ward, walk) if is_asked else 0
     walk.next("発出して印刷")
     page.get_by_label("電子メール").check()
@@ -57,11 +57,8 @@ def test_from_the_registration_to_the_published_minutes(ward, is_asked):
     walk.next("送付を登録：資料一式")
 
     walk.next("全員出席で開会")
-    page.get_by_label(f"選択：{WINDOW}").check()
-    page.locator("select[name=result]").select_option("reported")
-    page.get_by_label("結果の文言").fill("了承")
     ward.picture(page, "council-run")
-    walk.next("結果を記録")
+    follow(page.get_by_role("button", name="未記録の報告2件"))
     page.get_by_label("閉会の時刻").fill("12:05")
     page.get_by_label("傍聴人の数").fill("1")
     walk.next("閉会して会議要録を作成")

@@ -4,6 +4,7 @@ from councils.agenda import points
 from councils.agenda.forms import GroundForm, PointForm
 from councils.agenda.services import points as services
 from councils.letters.drafting import issued_request
+from councils.letters.steps import next_url
 from councils.meetings.views.steps import MeetingFormView, MeetingPartMixin
 from councils.models import AgendaItem, CouncilLetter, LetterKind
 from dispatches.papers import PaperStatus
@@ -60,4 +61,4 @@ class ChooseGroundView(ItemStepView):
         """Lead on to the draft, which is read before it goes out."""
         letters = CouncilLetter.objects.filter(consultation__items=self.object, kind=LetterKind.CONSULTATION)
         draft = letters.filter(status=PaperStatus.DRAFT).first()
-        return draft.get_absolute_url() if draft else self.get_back_url()
+        return next_url(draft) if draft else self.get_back_url()

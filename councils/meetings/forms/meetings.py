@@ -169,12 +169,6 @@ class EditMeetingForm(OpennessForm):
 class ConveneForm(WardForm):
     """開催通知."""
 
-    document_number = forms.CharField(
-        label="文書番号",
-        required=False,
-        max_length=60,
-        help_text="文書管理の番号を入力します。空欄のときは、この審議体の通知の年度内の連番を付けます。",
-    )
     issuer = forms.CharField(
         label="発信者", required=False, max_length=200, help_text="会長が招集するときは、会長の職名と氏名に改めます。"
     )

@@ -4,7 +4,6 @@ from collections.abc import Iterable, Sequence
 from contextlib import suppress
 
 from django.http import HttpResponse
-from django.urls import reverse
 
 from common.repeated_reads import shares_reads
 from common.views import answer_form
@@ -30,7 +29,7 @@ from councils.papers.readiness import UNDER_WAY, remarks
 from councils.papers.uploads import flagged_by_paper
 from organization import rules
 from organization.http import SignedInRequest
-from web.steps import current
+from web.steps import awaited, current
 
 _ACTIONS = [
     "arrange_agenda", "refresh_agenda", "add_agenda_block", "edit_agenda_block", "add_agenda_item", "put_on_agenda",
@@ -65,7 +64,6 @@ def preparation_page(
         LetterKind.CONSULTATION,
         may_write="draft_consultation_letter" in page.may,
         today=page.today,
-        page=reverse(PREPARATION, args=[meeting.pk]),
     )
     notice = page.steps.notice_card()
     packet = page.steps.packet_card()
@@ -73,9 +71,12 @@ def preparation_page(
     changes = agenda_changes(meeting, page.parts)
     waiting_lines = waiting_matters(meeting, request.user, page.today) if "put_on_agenda" in page.may else []
     waiting = _waiting(meeting, waiting_lines, request.GET.get("chosen", ""))
-    steps = [notice.step, *(cell.step for cell in letters.values() if cell.step), packet.step]
-    if packet.shows != "making":  # that card comes back by itself, with the next primary button
-        steps.append(opening)
+    steps = [notice.step, *(cell.step for cell in letters.values() if cell.step)]
+    # A paper that waits for its 決裁 has no button, but what follows it is not the next step yet.
+    if awaited([notice.step]) is None and not any(cell.is_unissued for cell in letters.values()):
+        steps.append(packet.step)
+        if packet.shows != "making":  # that card comes back by itself, with the next primary button
+            steps.append(opening)
     # Each of these has a primary button of its own.
     is_interrupted = bool(roster or stale or changes or waiting["chosen"] or not page.lines)
     context = {
@@ -132,7 +133,7 @@ def _packet_remark(page: MeetingPage, letters: Iterable[LetterCell]) -> str:
     remark = ""
     if unissued := sum(cell.letter is None or cell.letter.is_draft for cell in letters):
         remark += f"諮問書{unissued}件は、発出後に加わります。"
-    reports = [line for line in page.lines if not (line.item.needs_paper or line.item.may_be_oral)]
+    reports = [line for line in page.lines if not (line.item.needs_paper or line.item.goes_without_paper)]
     if oral := sum(not line.papers for line in reports):
         remark += f"資料のない報告が{oral}件あります。"
     return remark

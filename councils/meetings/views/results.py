@@ -2,7 +2,6 @@
 
 from django.http import HttpResponse
 from django.shortcuts import render
-from django.urls import reverse
 from django.views.decorators.http import require_GET
 
 from common.repeated_reads import shares_reads
@@ -41,7 +40,6 @@ def results_page(request: SignedInRequest, meeting: Meeting, *, roster: Roster |
         LetterKind.OPINION,
         may_write="draft_opinion" in page.may,
         today=page.today,
-        page=reverse(RESULTS, args=[meeting.pk]),
     )
     results = page.steps.results()
     minutes = page.steps.minutes_card()

@@ -48,17 +48,20 @@ def is_clerk(user: User) -> bool:
     return Role.CLERK in user.roles_today and Role.OFFICE not in user.roles_today
 
 
-def buttons(user: User) -> list[Shortcut]:
-    """None is the primary one, which is that of the first task."""
+def buttons(user: User, *, is_setting_up: bool = False) -> list[Shortcut]:
+    """None is the primary one, which is that of the first task. A new ward is offered only what cannot wait."""
     is_secretary = Role.SECRETARIAT in user.roles_today and rules.may(user, "create_meeting")
     has_report_button = rules.may(user, "report_incident") and not is_clerk(user)
-    offered = [
+    routine = [
         (rules.may(user, "move_staff"), Shortcut("一括異動", url_of("move_staff"), "out")),
         (rules.may(user, "edit_organization"), Shortcut("担当と異動", url_of("people_list"), "people")),
         (is_secretary, Shortcut("会議を登録", url_of("create_meeting"), "plus")),
+    ]
+    pressing = [
         (has_report_button, Shortcut("事故を報告", url_of("report_incident"), "alert", css="btn-d")),
         (rules.may(user, "receive_request"), Shortcut("請求を受付", url_of("receive_request"), "plus")),
     ]
+    offered = pressing if is_setting_up else routine + pressing
     return [button for is_shown, button in offered if is_shown]
 
 

@@ -9,6 +9,7 @@ from django.views.generic import RedirectView
 from common.fields import PartialDateFormField
 from common.values.dates import Side
 from home import services, shortcuts
+from home.first_run.outset import outset_of
 from home.first_run.services import ACTION, is_started
 from home.inbox import by_department, folded_row, inbox_of
 from home.panels import panels_of
@@ -39,15 +40,17 @@ def home(request: SignedInRequest) -> HttpResponse:
     is_at_work = inbox.awaited.rows or any(not row.source.is_live for row in inbox.own.rows)
     panels = panels_of(user, today, trail)
     is_clerk = shortcuts.is_clerk(user)
+    outset = outset_of(user, today, trail)
     context = {
         "purpose": shortcuts.purpose(),
         "inbox": inbox,
         "sections": sections(current.rows, today),
         "folds": folds(inbox.own),
         "panels": panels,
-        "has_lead": is_clerk or panels.leads_with_meeting or panels.searches_history,
+        "outset": outset,
+        "has_lead": outset is not None or is_clerk or panels.leads_with_meeting or panels.searches_history,
         "more_url": "" if is_long else "?more=1",
-        "buttons": shortcuts.buttons(user),
+        "buttons": shortcuts.buttons(user, is_setting_up=outset is not None),
         "starts_first": is_clerk,
         "starts": shortcuts.starts(user),
         "lookups": shortcuts.lookups(user),

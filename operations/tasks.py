@@ -31,11 +31,14 @@ class Problems(TaskSource):
         return self.rows()
 
     def read(self, rows: QuerySet) -> list[Problem]:
-        return problems(timezone.now())
+        return [problem for problem in problems(timezone.now()) if not problem.is_expected]
 
     def task(self, row: Problem) -> Task:
         key = f"{self.code}:{row.code}"
-        return Task(row.fact.removesuffix("。"), notifications.url_of(row), row.remedy, ("found", row.state), key=key)
+        detail = row.remedy
+        if row.code == "backup":  # its remedy is a shell command
+            detail = "サーバーの担当者に依頼してください。手順は「稼働状況」にあります。"
+        return Task(row.fact.removesuffix("。"), notifications.url_of(row), detail, ("found", row.state), key=key)
 
 
 class MastersToReview(TaskSource):

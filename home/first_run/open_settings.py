@@ -1,4 +1,4 @@
-"""What the eight questions leave open. Nothing waits for it: the national rule holds, and it is a task."""
+"""What the eight questions leave open. Nothing waits for it: the national rule holds, and the home says so."""
 
 from collections.abc import Callable
 from typing import NamedTuple

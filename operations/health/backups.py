@@ -66,6 +66,11 @@ def recorded(folder: Path) -> Iterator[None]:
                 cache.set(_KEY, note, None)
 
 
+def has_succeeded() -> bool:
+    """Return whether a backup was ever made. Only a host that has made none asks the others."""
+    return (archives.last_made() or read().made_at) is not None
+
+
 def read() -> Backups:
     """One query on PostgreSQL, none on SQLite."""
     notes: list[dict[str, Any]] = []

@@ -20,7 +20,7 @@ REPEAT = timedelta(days=3)
 
 def notify(now: datetime) -> None:
     """By notice and so by mail. A problem that has ended is forgotten: its return is told at once."""
-    found = {problem.code: problem for problem in problems(now)}
+    found = {problem.code: problem for problem in problems(now) if not problem.is_expected}
     cache.delete_many([_key(code) for code in CODES if code not in found])
     failures.each(found.values(), lambda problem: _notify(problem, now))
 

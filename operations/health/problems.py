@@ -18,8 +18,10 @@ from common.wareki import format_date
 from notices import queue
 from operations.health import backups
 from organization import demo
+from organization.models import Assignment, Role, Ward
 
 OVERDUE = timedelta(hours=26)  # of what is done each night
+FIRST_BACKUP_WITHIN = timedelta(days=7)  # of the eight questions
 CODES = ("backup", "backup-disk", "disk", "verification", "trail", "worker", "mail", "undelivered", "chores")
 DEMO_IS_CALM = "見本の区のため、バックアップと履歴の検証の未実施は警告しません。"
 
@@ -33,6 +35,7 @@ class Problem:
     state: str
     fact: str
     remedy: str
+    is_expected: bool = False  # in a new ward: 稼働状況 has it, but it is no task and nobody is notified
 
 
 def problems(now: datetime) -> list[Problem]:
@@ -46,11 +49,16 @@ def problems(now: datetime) -> list[Problem]:
         Subquery(checks.values("fault_count")[:1]),
         Exists(queue.behind(now)),
         Exists(_demo_clerks()),
+        Subquery(Ward.objects.values("started_on")[:1]),
+        Exists(Assignment.objects.filter(role=Role.OFFICE)),
     )
-    begun_at, checked_at, faults, is_behind, is_calm = facts[0]
+    begun_at, checked_at, faults, is_behind, is_calm, started_on, has_office = facts[0]
+    if started_on is None and not has_office:  # the questions are still to be answered
+        started_on = timezone.localdate(begun_at)
+    is_new = started_on is not None and timezone.localdate(now) - started_on < FIRST_BACKUP_WITHIN
     return [
         *_failed_backup(made),
-        *([] if is_calm else [*_overdue_backup(made, now), *_overdue_verification(checked_at, begun_at, now)]),
+        *([] if is_calm else [*_overdue_backup(made, now, is_new), *_overdue_verification(checked_at, begun_at, now)]),
         *_trail(faults or 0),
         *_disks(made),
         *(_queue(queue.backlog(now)) if is_behind else []),
@@ -80,11 +88,12 @@ def _failed_backup(made: backups.Backups) -> Iterator[Problem]:
         yield Problem("backup", "バックアップ", "失敗", fact, remedy)
 
 
-def _overdue_backup(made: backups.Backups, now: datetime) -> Iterator[Problem]:
+def _overdue_backup(made: backups.Backups, now: datetime, is_new: bool) -> Iterator[Problem]:
     if made.failed_at or (made.made_at and now - made.made_at <= OVERDUE):
         return
     remedy = f"{settings.BACKUP_COMMAND} を実行し、毎晩の自動実行（タイマー）を確認してください。"
-    yield Problem("backup", "バックアップ", *_not_since("バックアップ", made.made_at), remedy)
+    state, fact = _not_since("バックアップ", made.made_at)
+    yield Problem("backup", "バックアップ", state, fact, remedy, is_expected=is_new and made.made_at is None)
 
 
 def _overdue_verification(ended_at: datetime | None, begun_at: datetime, now: datetime) -> Iterator[Problem]:

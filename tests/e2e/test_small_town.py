@@ -97,7 +97,9 @@ def test_a_town_issues_its_first_decision_letter_within_ten_pages(town):
     answer_the_questions(page)
     town.texts.clear()
     walk.next("この内容で開始")
-    expect(page.get_by_role("link", name="開示等請求の期限", exact=True)).to_be_visible()
+    expect(page.get_by_role("region", name="利用開始の準備")).to_contain_text("開示等請求の期限")
+    second.goto("/")
+    assert axe_findings(second) == []
 
     walk.start("請求を受付")
     request.fill_receipt(page, residence="町民", address="見本町9丁目9番地")

@@ -1,20 +1,24 @@
-"""初期設定: eight questions start a municipality, and what they leave open is a task."""
+"""初期設定: eight questions start a municipality, and what they leave open is a step on the home."""
 
 from datetime import date
 
 import pytest
 from django.urls import reverse
+from lxml import html
 
 from disclosures.models import Ground, TermPolicy
 from dispatches.models import ApprovalPolicy
 from history.writing import SYSTEM
 from incidents.models import CauseCode, IncidentKind
+from operations.backups import archives
 from organization.models import Assignment, Department, DepartmentKind, Role, Ward
 from printing.models import SheetLayout
+from public.models import PublicPolicy
 from tests.home.dashboards import listed
 from tests.incidents.factories import IncidentKindFactory
 from tests.organization.factories import OrganFactory, person
 from tests.records.factories import section
+from tests.registry.factories import activity_draft, registered_activity
 
 pytestmark = pytest.mark.django_db
 TOWN = {
@@ -36,7 +40,50 @@ def test_only_the_administrator_answers(client, role):
 
 
 def unconfirmed(client):
-    return [task.title for task in listed(client.get(reverse("home"))).get("open_settings", [])]
+    return [setting.title for setting in client.get(reverse("first_steps")).context["settings"]]
+
+
+def open_steps(client):
+    outset = client.get(reverse("home")).context["outset"]
+    return outset and [step.title for step in outset.steps if not step.is_done]
+
+
+def test_a_new_ward_has_four_steps_which_the_facts_settle_and_nothing_is_red(client, answer, settings, tmp_path):
+    settings.WATCH_OPERATION, settings.LAST_BACKUP = True, tmp_path / "last-backup"
+    answer(duties=["activities"])
+    home = client.get(reverse("home"))
+    steps = ["組織と利用者を取り込む", "台帳を取り込む", "設定を確認する（2件）", "バックアップを始める"]
+    assert open_steps(client) == steps
+    noise = ("一度も実施", "bin/backup", "今後は表示しない")
+    assert [words for words in noise if words in home.text] == []
+    assert home.context["buttons"] == []
+    assert "open_settings" not in listed(home)
+    page = html.fromstring(home.text)
+    assert [button.text for button in page.find_class("btn-p")] == ["組織を取り込む"]
+    links = page.find_class("outset")[0].xpath(".//a/@href")
+    assert {client.get(url).status_code for url in links} == {200}
+    assert "bin/backup" in client.get(reverse("system_state")).text
+
+    department = section("住民課")
+    activity_draft(department)
+    assert open_steps(client) == steps[1:]
+    assert "2課、" in client.get(reverse("home")).text
+    archives.note_made()
+    registered_activity(department)
+    assert open_steps(client) == [steps[2]]
+    Ward.objects.get().store_as(SYSTEM, action="edit_organization", address="見本町1番地", telephone="000-0000")
+    PublicPolicy(basis="見本の要綱").store_as(SYSTEM, action="edit_reference")
+    assert open_steps(client) is None
+    assert "今後は表示しない" in client.get(reverse("home")).text
+
+
+def test_a_step_of_others_or_of_a_module_that_is_off_is_left_out(client, answer):
+    answer()
+    assert open_steps(client) == ["組織と利用者を取り込む", "設定を確認する（3件）"]
+    office = Department.objects.get(name="総務課")
+    for role, steps in ((Role.OFFICE, ["設定を確認する（2件）"]), (Role.CLERK, None)):
+        client.force_login(person(role, office))
+        assert open_steps(client) == steps
 
 
 @pytest.mark.both_engines
@@ -56,7 +103,7 @@ def test_the_answers_are_set_once(client, answer):
     assert not client.get(reverse("home")).context["first_steps"]
 
 
-def test_an_unanswered_legal_choice_counts_by_the_act_and_is_a_task_until_it_is_confirmed(client, answer):
+def test_an_unanswered_legal_choice_counts_by_the_act_and_is_listed_until_it_is_confirmed(client, answer):
     answer()
     assert TermPolicy.objects.at_statutory_maximum().count() == 3
     assert unconfirmed(client) == ["開示等請求の期限", "手数料と写しの費用", "所在地と電話番号"]
@@ -103,7 +150,7 @@ def test_a_refusal_or_a_preview_keeps_what_was_typed_and_saves_nothing(answer, c
 def test_a_municipality_that_was_set_up_without_the_questions_is_not_asked_and_has_no_new_task(client, answer):
     person(Role.OFFICE)
     assert "form" not in client.get(reverse("first_steps")).context
-    assert (answer().status_code, unconfirmed(client)) == (422, [])
+    assert (answer().status_code, open_steps(client)) == (422, None)
 
 
 @pytest.mark.both_engines
@@ -133,4 +180,5 @@ def test_the_head_is_registered_for_the_office_and_the_way_leads_back(client, an
     assert (form["role"].value(), form["department"].value()) == (Role.HEAD, Department.objects.get(name="総務課").pk)
     assert page.context["view"].get_back_url() == reverse("first_steps")
     client.force_login(person(Role.SECRETARIAT))
-    assert unconfirmed(client) == ["審議会の定め"]
+    (step,) = client.get(reverse("home")).context["outset"].steps
+    assert (step.note, step.button.url) == ("審議会の定めが未確認です。", reverse("create_body"))

@@ -27,7 +27,7 @@ from operations.backups import archives
 from operations.health import backups, notifications
 from operations.health.problems import problems
 from organization import demo
-from organization.models import MailTiming, Role
+from organization.models import MailTiming, Role, Ward
 from tests.home.dashboards import groups, listed
 from tests.notices.conftest import worker
 from tests.notices.test_chores import mailed
@@ -78,9 +78,25 @@ def test_an_old_backup_or_none_is_a_task_of_administrator_and_office_that_leads_
         home = client.get(reverse("home"))
         (task,) = listed(home)["problems"]
         assert task.title == "バックアップが一度も実施されていません"
-        assert "bin/backup 保存先のフォルダー --to " in home.text
-        assert 'id="problem-backup"' in client.get(task.url).text
+        assert "bin/backup" not in home.text
+        way_out = client.get(task.url).text
+        assert 'id="problem-backup"' in way_out
+        assert "bin/backup 保存先のフォルダー --to " in way_out
         assert client.get(reverse("menu_counts")).json() == {"system_state": 1, "home": 1}
+
+
+@pytest.mark.parametrize(
+    ("age", "is_told"), [(None, False), (6, False), (7, True)], ids=["unanswered", "new", "a week"]
+)
+def test_a_new_ward_has_a_week_for_its_first_backup(settings, age, is_told):
+    administrator = person(Role.ADMIN)
+    settings.LAST_BACKUP.unlink()
+    if age:
+        started_on = timezone.localdate() - timedelta(days=age)
+        Ward(name="見本町", started_on=started_on).save_as(SYSTEM, action="edit_organization")
+    notifications.notify(timezone.now())
+    assert (bool(groups(administrator, only="problems")), Notice.objects.exists()) == (is_told, is_told)
+    assert found() == {"backup": "未実施"}
 
 
 @pytest.mark.postgresql_sweep
@@ -175,6 +191,7 @@ def test_a_problem_is_told_once_again_after_three_days_and_at_once_when_it_retur
 @pytest.mark.postgresql_sweep
 def test_the_worker_mails_a_problem_and_while_mail_is_down_task_and_notice_still_say_so(worker, settings):
     administrator = mailed(Role.ADMIN, MailTiming.AT_ONCE)
+    Ward(name="見本町", started_on=timezone.localdate() - timedelta(days=7)).save_as(SYSTEM, action="edit_organization")
     settings.LAST_BACKUP.unlink()
     worker()
     worker()

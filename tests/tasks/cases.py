@@ -22,7 +22,7 @@ from incidents.publication.services.publishing import decide_publication, publis
 from incidents.publication.services.yearly_tables import publish_yearly_table
 from incidents.spreading.services import spread_answers
 from incidents.statements.services import draft_statement
-from organization.models import Role, Ward
+from organization.models import Role
 from records.models import Party
 from records.review.services import inquiries
 from records.states import Route
@@ -380,11 +380,6 @@ def no_policy(w):
 
 
 @start(nothing)
-def just_started(w):
-    Ward(name="見本町", started_on=DAY).save_as(SYSTEM, action="edit_organization")
-
-
-@start(nothing)
 def own_role_asked(w):
     w.second = person(Role.ADMIN, w.office_department)
     values = {"user": w.admin.pk, "department": w.department.pk, "role": Role.CLERK, "valid_from": str(DAY)}
@@ -442,7 +437,6 @@ OVERSIGHT = [
     Case("dispatches.PapersToSend", paper_approved, "office"),
     Case("dispatches.PapersToSend", requests.letter_issued, "office"),
     Case("dispatches.PolicyToChoose", no_policy, "office", typed={"mode": True}),
-    Case("home.SettingsToConfirm", just_started, "office"),
     Case("public.ReportsToCorrect", erratum_outdated, "office", typed={"chosen": True}),
     Case("public.SiteToUpdate", reports.exported, "office"),
     Case("public.MethodToChoose", method_undecided, "office"),

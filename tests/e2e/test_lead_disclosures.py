@@ -22,6 +22,12 @@ from tests.registry.factories import registered_activity
 
 SECRETS = [*PERSON.values(), SUBJECT, TITLE, WITHHELD]
 PURPOSE = "健康相談に応じるため（見本）"
+_LETTER = """() => {
+  const desk = document.querySelector("#paper");
+  const type = Math.round(parseFloat(getComputedStyle(desk.querySelector(".sheet")).fontSize));
+  const hidden = desk.scrollHeight - desk.clientHeight + desk.scrollWidth - desk.clientWidth;
+  return { type, width: desk.offsetWidth, hidden };
+}"""
 
 
 def first_letter(ward, department):
@@ -92,7 +98,11 @@ def test_an_ordinary_disclosure_takes_twenty_screens_and_its_letter_one_typed_fi
 
     visit(head, "決裁")
     expect(head.page.locator("#paper")).to_contain_text("8総第2号")
+    assert head.page.evaluate(_LETTER) == {"type": 13, "width": 672, "hidden": 0}
     head.next("決裁")
+    result = head.page.locator("#step-result")
+    expect(result).to_be_focused()  # so it is read out
+    expect(result).to_have_css("outline-width", "0px")
 
     visit(clerk, "発出")
     expect(clerk.primary("発出して印刷")).to_be_in_viewport(ratio=1)

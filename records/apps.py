@@ -10,10 +10,12 @@ class RecordsConfig(AppConfig):
     def ready(self) -> None:
         from django.db.models.signals import post_migrate
 
+        from file_register.interview.subjects import RECORD_CHOICES
         from history import actions
         from organization.signals import cancellation_shown, work_moved
         from records.contracts import recipient_names  # noqa: F401  declares its source
         from records.contracts.services.supervision_files import register_purpose
+        from records.filings.subjects import record_choices
         from records.importing.registration import register_resources
         from records.models.proposals import register_kind
         from records.papers.attaching import register_attachments
@@ -51,6 +53,7 @@ class RecordsConfig(AppConfig):
         register_documents()
         register_resources()
         register_offers()
+        RECORD_CHOICES.append(record_choices)
         register_effects()
         activity_registered.connect(link_registered)
         activity_registered.connect(notify_of_business_name)

@@ -13,6 +13,7 @@ from file_register import ordinance_categories
 from file_register.activity_lines import names_of
 from file_register.interview.facts import KEEPING, Version, answers_of, current
 from file_register.interview.steps import ACTIVITY, FILE, QUESTIONS, is_new, kind_of, needed_of
+from file_register.interview.subjects import RECORD_CHOICES
 from file_register.models import PersonalFileVersion
 from file_register.reading import shown
 from organization import modules, rules
@@ -170,7 +171,7 @@ def activity_field(user: User) -> forms.ModelChoiceField:
 
 
 class SubjectForm(WardForm):
-    """変更する: which 業務 or file. Its choices are the URLs of their pages."""
+    """変更する: which 業務, file or 記録票. Its choices are the URLs of their pages."""
 
     subject = forms.ChoiceField(label="変更する業務・個人情報ファイル")
 
@@ -183,4 +184,6 @@ class SubjectForm(WardForm):
                 rows = rows.exclude(**{f"{identity}__versions__status__in": UNDECIDED})
                 found = sorted(current(rows, f"{identity}_id"), key=str)
                 groups.append((kind.short, [(link_to(action)(one), one.name) for one in found]))
-        self.fields["subject"].choices = [("", "選択してください"), *groups]  # type: ignore[attr-defined]
+        if records := [group for choices_for in RECORD_CHOICES for group in choices_for(user)]:
+            self.fields["subject"].label = "変更する業務・個人情報ファイル・記録票"
+        self.fields["subject"].choices = [("", "選択してください"), *groups, *records]  # type: ignore[attr-defined]

@@ -44,13 +44,6 @@ from web.base import PageMixin
 from web.editing import ServiceFormView
 from web.interview import Block, Question, find_page, goes_on, next_url, paused
 
-_RECORD_LISTS = {
-    "outsourcing_list": "外部委託",
-    "linkage_list": "電算結合",
-    "out_of_purpose_list": "目的外利用",
-    "provision_list": "外部提供",
-}
-
 
 class QuestionsView(ServiceFormView):
     """A form that is drawn as questions."""
@@ -229,10 +222,8 @@ class ResumeView(PageMixin, View):
 
 @require_safe
 def choose_change(request: SignedInRequest) -> HttpResponse:
-    """変更する, from the home. With JavaScript the chosen one's sheet appears in place."""
+    """変更する, from the home."""
     form = forms.SubjectForm(request.GET or None, request.user)
     if form.is_valid():
         return redirect(form.cleaned_data["subject"])
-    registers = {route: label for route, label in _RECORD_LISTS.items() if rules.may(request.user, route)}
-    context = {"form": form, "registers": registers}
-    return answer_form(request, "file_register/choose_change.html", context, invalid=form.is_bound)
+    return answer_form(request, "file_register/choose_change.html", {"form": form}, invalid=form.is_bound)

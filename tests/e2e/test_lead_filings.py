@@ -80,8 +80,8 @@ def test_an_activity_with_its_file_is_published_in_fourteen_screens_and_changed_
 
     clerk = Walk(page := ward.window("shuno-tanto"))
     clerk.start("登録した内容を変更する")
-    field(page, "変更する業務・個人情報ファイル").select_option(label=ACTIVITY)
-    clerk.primary("選択").click()
+    field(page, "変更する業務・個人情報ファイル・記録票").select_option(label=ACTIVITY)
+    clerk.next("選択")
     follow(page.locator("#cell-items").get_by_role("link", name="変更"))
     for category in ("要配慮個人情報", "特定個人情報"):
         group(page, category).get_by_label("含まない").check()

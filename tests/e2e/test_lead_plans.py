@@ -36,8 +36,8 @@ def registered(since):
 def ask(ward, answer):
     clerk = Walk(page := ward.window("shuno-tanto"))
     clerk.start("登録した内容を変更する")
-    field(page, "変更する業務・個人情報ファイル").select_option(label=NAME)
-    clerk.primary("選択").click()
+    field(page, "変更する業務・個人情報ファイル・記録票").select_option(label=NAME)
+    clerk.next("選択")
     expect(page.get_by_role("link", name=answer)).to_be_visible()
     assert axe_findings(page) == []
     page.get_by_role("link", name=answer).click()

@@ -25,6 +25,7 @@ from tests.file_register.factories import file_draft, registered_file
 from tests.interviews import drawn_questions
 from tests.organization.factories import person
 from tests.organization.one_officer import choose_one_officer
+from tests.records import factories as records
 from tests.registry.factories import VALUES, activity_draft, registered_activity
 from tests.writes import nothing_written
 
@@ -283,6 +284,20 @@ def test_the_home_offers_what_has_no_change_under_way(clerk, registered):
     send(clerk, change(clerk, registered[0], "items"), items="氏名、電話番号", reason="項目の追加", **CATEGORIES)
     offered = dict(clerk.get(reverse("choose_change")).context["form"].fields["subject"].choices)
     assert (offered["業務"], [name for _, name in offered["個人情報ファイル"]]) == ([], ["丙"])
+
+
+def test_the_home_offers_the_own_records_that_have_no_change_under_way(clerk, department):
+    owners = (department, department, records.section("税務課"))
+    own, changing, _foreign = (
+        records.the_record(records.decided(department=owner, partner_name=f"見本{number}"))
+        for number, owner in enumerate(owners)
+    )
+    records.change_of(changing)
+    records.draft(department=department)
+    offered = dict(clerk.get(reverse("choose_change")).context["form"].fields["subject"].choices)
+    ((url, name),) = offered["電算結合記録票"]
+    assert name == f"{own}（見本0）"
+    assert "どの欄を変更しますか" in clerk.get(reverse("choose_change"), {"subject": url}, follow=True).text
 
 
 def test_every_question_shows_its_fields_on_every_page_that_asks_it(clerk, department):

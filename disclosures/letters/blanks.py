@@ -18,6 +18,7 @@ FROM, UNTIL = "から", "まで"
 HOUR = "時"
 UNITS = {Kind.DAYS: "日", Kind.YEN: "円"}
 HELP = {Kind.DAY: "年月日を入力します。", Kind.HOUR: "例：9、8:30、午後5時", Kind.DAYS: "例：3", Kind.YEN: "例：110"}
+_WHY_POSTAGE = "通知書の記載事項です（令第24条第1項）。窓口で交付するときは、請求しません。"
 _NUMBERS = {
     Kind.DAYS: re.compile(r"([0-9]{1,3})(?:日間?)?"),
     Kind.YEN: re.compile(r"[¥\\]?([0-9]{1,7}|[0-9]{1,3},[0-9]{3})円?"),
@@ -61,6 +62,8 @@ class Blank(NamedTuple):
     @property
     def help_text(self) -> str:
         """For its field."""
+        if self.key == "postage":
+            return f"{HELP[Kind.YEN]}。{_WHY_POSTAGE}"
         return HELP[self.kind] if self.kind else ""
 
 

@@ -106,6 +106,10 @@ def test_a_line_names_its_source_whatever_the_layout_calls_it(desk):
     ]
 
 
+def test_the_first_letter_says_why_it_asks_for_postage(desk):
+    assert "窓口で交付するときは、請求しません。" in desk.clerk.get(desk.case.get_absolute_url()).text
+
+
 def test_the_preview_saves_nothing_and_is_a_look_that_nobody_else_gets(desk):
     url = desk.case.get_absolute_url()
     page = desk.clerk.get(url)

@@ -5,6 +5,7 @@ from datetime import date, timedelta
 import pytest
 from django.urls import reverse
 from django.utils import timezone
+from lxml import html
 
 from bench.timing import statements
 from bench.visitors import Visitor
@@ -54,3 +55,9 @@ def test_the_first_page_asks_the_same_for_many_as_for_one():
     for _ in range(12):
         received()
     assert statements(lambda: office.get(reverse("home"))) == few
+
+
+def test_a_requests_page_counts_the_days_to_its_deadline_once():
+    case = received(timezone.localdate())
+    page = html.fromstring(Visitor(person(Role.OFFICE)).get(case.get_absolute_url()).text)
+    assert len(page.find_class("due")) == 1

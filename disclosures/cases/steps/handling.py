@@ -215,7 +215,7 @@ def longer_term(progress: Progress) -> Iterator[Step]:
 
 
 def decision(progress: Progress) -> Iterator[Step]:
-    """What was decided or withdrawn, and the decision on the rest."""
+    """What was decided or withdrawn, and the decision on the rest, whose deadline stands in the page's heading."""
     case = progress.case
     for row in progress.outcomes:
         title = words_of(row) if row.kind in ENDINGS else f"決定（{words_of(row)}）"
@@ -228,15 +228,9 @@ def decision(progress: Progress) -> Iterator[Step]:
     title = next((f"決定の見直し（{row.get_awaits_display()}）" for row in progress.outcomes if row.awaits), title)
     draft = draft_of(case)
     if (missing := waits(case, progress.today)) and not (draft and draft.kind == OutcomeKind.DISMISSED):
-        yield Step(title, code=StepCode.DECIDE, note="".join(missing), due=case.due_on)
+        yield Step(title, code=StepCode.DECIDE, note="".join(missing))
         return
-    step = Step(
-        title,
-        code=StepCode.DECIDE,
-        note=f"{day_text(case.due_on)}まで" if case.due_on else "",
-        button=progress.button("決定を入力", "decide_request"),
-        due=case.due_on,
-    )
+    step = Step(title, code=StepCode.DECIDE, button=progress.button("決定を入力", "decide_request"))
     if draft:
         step = _drafted(progress, step, draft)
     is_untold = any(row.notified_on is None and row.kind != OutcomeKind.WITHDRAWN for row in progress.outcomes)

@@ -72,7 +72,8 @@ class DocumentsMixin(PreparedCopyMixin):
             self.fields["sheets"].help_text = "枚数を変えると、費用も単価により変わります。"
             unit_prices = ",".join("" if line.price is None else str(line.price) for line in lines)
             self.fields["fee"].widget.attrs |= {"data-prices": unit_prices, "data-credit": self.plan.account.credit}
-        self.fields["fee"].help_text = f"{''.join(prices)}送付に要する費用と、受領済みの額を含む合計です。"
+        included = "送付に要する費用と、受領済みの額" if method == Method.SENDING else "受領済みの額"
+        self.fields["fee"].help_text = f"{''.join(prices)}{included}を含む合計です。"
 
     def _quantity_of(self, key: str) -> Quantity:
         return Quantity() if key in self.in_work else self.plan.quantities[int(key)]

@@ -122,6 +122,14 @@ def _last_event(case: DisclosureRequest) -> date | None:
     )
 
 
+def _new_answers(case: DisclosureRequest) -> list[str]:
+    """Return the names of the departments that have answered since the last decision."""
+    decided_on = latest(*(outcome.decided_on for outcome in related_rows.standing(case, "outcomes"))) or date.min
+    referrals = related_rows.standing(case, "referrals")
+    names = (row.department.name for row in referrals if row.answered_on and row.answered_on > decided_on)
+    return list(dict.fromkeys(names))
+
+
 class OnOfficeDays(TaskSource):
     @cached_property
     def office_days(self) -> OfficeDays:
@@ -172,8 +180,9 @@ class RequestsToDecide(OnOfficeDays):
         later = dropwhile(lambda other: other.code != StepCode.DECIDED, steps)
         if left := [other.title for other in later if other is not step and current([other])]:
             term += f"ほかに必要な対応：{'、'.join(left)}"
-        note = "" if step.code == StepCode.DECIDE and step.button else step.note  # that one only repeats the deadline
-        task = self.line(case, verb=verb_of(step.code, step.name), detail=f"{note}　{term}".strip(), **form)
+        task = self.line(case, verb=verb_of(step.code, step.name), detail=f"{step.note}　{term}".strip(), **form)
+        if step.button and (answered := _new_answers(case)):
+            task = replace(task, detail=f"{'、'.join(answered)}が回答　{task.detail}".strip(), is_handed_over=True)
         if case.due_on is None and any(map(renewals_of, related_rows.standing(case, "corrections"))):
             # Only its note has the day of a renewal.
             return replace(task, since=latest(*(note.happened_on for note in related_rows.standing(case, "notes"))))
@@ -352,7 +361,7 @@ class ReferralsToAnswer(OnOfficeDays):
         deadline = row.case.due_on
         is_near = deadline is not None and self.countdown(deadline).days <= WEEK
         priority = Priority.PROMPT if is_near else None
-        return self.line(row, state=state, concerns_head=is_near, priority=priority)
+        return self.line(row, state=state, concerns_head=is_near, priority=priority, is_handed_over=True)
 
 
 register(RemediesToRecord)

@@ -26,6 +26,7 @@ from records.contracts.inspections import Inspection, next_inspections
 from records.importing.services.completing import incomplete_proposals
 from records.models import Confirmation, Inquiry, Proposal, SheetStatus, Survey, SurveySheet, SurveyStatus
 from records.models.renewals import BatchStatus, RenewalChoice, table_url
+from records.planning.draft_deadlines import days_ahead
 from records.planning.registrations import awaits_department, awaits_office, unnumbered_activities
 from records.register.services.endings import ending, reminder_days
 from records.review.inquiring import questions
@@ -34,7 +35,7 @@ from records.states import UNDECIDED, Status
 from records.surveys.surveys import unasked_count
 from registry.tasks import Activities
 from web.tasks import Calendar, Drafts, Due, Priority, Task, TaskSource, register
-from web.tasks.arrivals import last_written
+from web.tasks.arrivals import last_written, local_day
 from web.tasks.keys import case_key, case_key_of
 from web.tasks.sources import MONTH, RETURNED_FIRST
 from web.tasks.unattended import awaiting_account
@@ -197,6 +198,25 @@ class ProposalDrafts(Proposals, Drafts):
     verb, button, assumed_days = "案件を作成して提出する", "再開", 7
     actions, list_url = ("request_approval",), proposals_in(Status.DRAFT)
     form = "resume_proposal"
+
+    def read(self, rows: Any) -> QuerySet:
+        drafts: QuerySet = super().read(rows.with_kinds())
+        return drafts
+
+    def tasks(self, items: list[Any]) -> list[Task]:
+        """Once its week is over, a draft goes by its 提出期限, and is not late before that day."""
+        days = days_ahead([row for row in items if self._has_had_its_week(row)], self.day)
+        tasks = []
+        for row in items:
+            task = self.task(row)
+            if day := days.get(row.pk):
+                task = replace(task, target=day, detail=f"提出期限 {format_date(day)}　{task.detail}")
+            tasks.append(task)
+        return tasks
+
+    def _has_had_its_week(self, row: Any) -> bool:
+        written_on = local_day(row.arrived_at)
+        return written_on is not None and self.target_from(written_on, self.assumed_days) <= self.day
 
 
 @register

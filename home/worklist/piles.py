@@ -68,8 +68,13 @@ def by_week(batch: Batch) -> list[Batch]:
         parts[row.is_current, row.priority is Priority.HOUSEKEEPING].append(row)
     if len(parts) <= 1:
         return [batch]
-    *others, last = sorted(parts.values(), key=lambda rows: max(row.rank for row in rows))
+    *others, last = sorted(parts.values(), key=_last_rank)
     return [*(batch._replace(rows=rows, unread=()) for rows in others), batch._replace(rows=last)]
+
+
+def _last_rank(rows: list[Row]) -> int:
+    """A hand-over is a row whatever its day, so it says nothing of the tasks behind it."""
+    return max((row.rank for row in rows if not row.task.is_handed_over), default=-1)
 
 
 def pile_of(batches: Sequence[Batch], room: int) -> Pile:

@@ -6,7 +6,6 @@ from enum import IntEnum
 from functools import lru_cache
 from typing import NamedTuple
 
-from common.countdown import Countdown
 from common.working_days import rolled
 from web.tasks import Priority, Task, TaskSource
 from web.tasks.sources import WEEK
@@ -84,6 +83,8 @@ class Row(NamedTuple):
         """Return whether it is a row of the home, and not inside a folded line."""
         if self.task.is_awaited or self.priority is Priority.HOUSEKEEPING:
             return False
+        if self.task.is_handed_over:
+            return True
         return self.is_due_soon or self.is_prompt or self.is_returned or self.priority is Priority.REVIEW
 
     @property
@@ -117,18 +118,13 @@ def row_for(source: TaskSource, task: Task, rank: int) -> Row:
 
 
 def _target(source: TaskSource, task: Task) -> date | None:
-    """Return the last open day within the days allowed. It does not depend on today."""
     start = task.since or task.day
     if start is None:
         return None
     allowed = source.assumed_days
     if task.state[0] == "returned":
         allowed = min(WEEK, allowed)
-    last = start + timedelta(days=allowed)
-    target = Countdown.to(last, start).until or last
-    if allowed and not source.is_urgent:  # what arrives on Friday evening is not late on Monday morning
-        return max(target, rolled(start + timedelta(days=1)))
-    return target
+    return source.target_from(start, allowed)
 
 
 def urgency(row: Row) -> tuple[int, int, bool, int, int]:

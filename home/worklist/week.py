@@ -13,6 +13,7 @@ _LATE = "期限超過"
 _SOON = "期限が近いもの"
 _RETURNED = "差戻し"
 _PROMPT = "速やかに行うもの"
+_HANDED_OVER = "届いた照会・回答"
 _REVIEW = "審査・承認待ち"
 _SATURDAY = 5
 _FEW = 5
@@ -30,7 +31,8 @@ _KINDS = {
 
 def sections(rows: Sequence[Row], today: date) -> list[tuple[str, list[Row]]]:
     """Return the headings that have rows. `rows` come in the order of their urgency."""
-    groups: dict[str, list[Row]] = {heading: [] for heading in (_LATE, _SOON, _RETURNED, _PROMPT, _REVIEW)}
+    headings = (_LATE, _SOON, _RETURNED, _PROMPT, _HANDED_OVER, _REVIEW)
+    groups: dict[str, list[Row]] = {heading: [] for heading in headings}
     for row in rows:
         groups[_heading(row)].append(row)
     groups[_SOON].sort(key=lambda row: row.days)
@@ -45,7 +47,9 @@ def _heading(row: Row) -> str:
         return _SOON
     if row.is_returned:
         return _RETURNED
-    return _PROMPT if row.is_prompt else _REVIEW
+    if row.is_prompt:
+        return _PROMPT
+    return _HANDED_OVER if row.task.is_handed_over else _REVIEW
 
 
 def _week_heading(rows: Sequence[Row], today: date) -> str:

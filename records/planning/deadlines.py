@@ -3,6 +3,7 @@
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 from datetime import date, timedelta
+from functools import cached_property
 from typing import NamedTuple
 
 from common.municipality import localize
@@ -47,28 +48,54 @@ class Deadline:
     is_missed: bool = False
 
 
+class Deadlines:
+    """The deadlines as they stand on one day. Lead times and meetings are read once, for any number of plans."""
+
+    def __init__(self, today: date) -> None:
+        self.today = today
+        self._consulted: dict[str, bool] = {}
+
+    @cached_property
+    def _lead_times(self) -> list[LeadTime]:
+        return list(LeadTime.objects.as_of(self.today).order_by("-days"))
+
+    @cached_property
+    def _meetings(self) -> list[PlannedMeeting]:
+        return [meeting for schedule in _SCHEDULES for meeting in schedule(self.today, date.max)]
+
+    def _is_consulted(self, kind: RecordKind) -> bool:
+        if kind.code not in self._consulted:
+            self._consulted[kind.code] = Route.CONSULTATION in offered_routes(kind.model(), self.today)
+        return self._consulted[kind.code]
+
+    def of(self, kinds: Sequence[RecordKind], start: PartialDate) -> Deadline:
+        """The earlier of the lead time's day and, where a meeting may be asked, the day on which its papers are due."""
+        today = self.today
+        first = start.start
+        if first is None:
+            return Deadline(None, ["開始予定日が未入力です。「回答を修正」から入力すると、提出期限を計算します。"])
+        if (start.end or first) < today:
+            late = "開始予定日を過ぎているため、事後届出になります。理由を添えて提出してください。"
+            return Deadline(None, [late], True)
+        is_consulted = any(map(self._is_consulted, kinds))
+        meetings = [one for one in self._meetings if one.held_on < first and one.is_consulted == is_consulted]
+        # A meeting whose papers were due already is of no use, unless there is no other.
+        meetings = [one for one in meetings if (one.papers_due_on or today) >= today] or meetings
+        codes = {"", *(kind.code for kind in kinds)}
+        rule = next((rule for rule in self._lead_times if rule.kind in codes), None)
+        found = [_by_lead_time(rule, first), (_by_consultation if is_consulted else _by_report)(meetings)]
+        reasons = [reason for _, reason in found if reason]
+        day = min((day for day, _ in found if day), default=None)
+        if day and start.end not in (None, first):
+            reasons.append(f"開始予定日は、最も早い{format_date(first)}として計算しました。")
+        return Deadline(day, reasons, day is not None and day < today)
+
+
 def submission_deadline(kinds: Sequence[RecordKind], start: PartialDate, today: date) -> Deadline:
-    """The earlier of the lead time's day and, where a meeting may be asked, the day on which its papers are due."""
-    first = start.start
-    if first is None:
-        return Deadline(None, ["開始予定日が未入力です。「回答を修正」から入力すると、提出期限を計算します。"])
-    if (start.end or first) < today:
-        return Deadline(None, ["開始予定日を過ぎているため、事後届出になります。理由を添えて提出してください。"], True)
-    is_consulted = any(Route.CONSULTATION in offered_routes(kind.model(), today) for kind in kinds)
-    meetings = [one for schedule in _SCHEDULES for one in schedule(today, first) if one.is_consulted == is_consulted]
-    # A meeting whose papers were due already is of no use, unless there is no other.
-    meetings = [one for one in meetings if (one.papers_due_on or today) >= today] or meetings
-    found = [_by_lead_time(kinds, first, today), (_by_consultation if is_consulted else _by_report)(meetings)]
-    reasons = [reason for _, reason in found if reason]
-    day = min((day for day, _ in found if day), default=None)
-    if day and start.end not in (None, first):
-        reasons.append(f"開始予定日は、最も早い{format_date(first)}として計算しました。")
-    return Deadline(day, reasons, day is not None and day < today)
+    return Deadlines(today).of(kinds, start)
 
 
-def _by_lead_time(kinds: Sequence[RecordKind], first: date, today: date) -> tuple[date | None, str]:
-    rules = LeadTime.objects.as_of(today).filter(kind__in=["", *(kind.code for kind in kinds)])
-    rule = rules.order_by("-days").first()
+def _by_lead_time(rule: LeadTime | None, first: date) -> tuple[date | None, str]:
     if rule is None:
         return None, localize(
             "開始日の何日前までに提出するかの定めは、登録されていません。情報公開課に確認してください。"

@@ -6,13 +6,16 @@ import pytest
 
 from disclosures.decisions.services.deciding import withdraw_request
 from history.writing import SYSTEM
+from home.inbox import inbox_of
+from home.worklist.week import sections
 from organization.models import Role
 from tests.disclosures.factories import SUBJECT, received
-from tests.disclosures.steps import ON, answered, asked
+from tests.disclosures.steps import ON, answered, asked, decided
 from tests.home import dashboards
 from tests.organization.factories import DepartmentFactory, person
 
 pytestmark = pytest.mark.django_db
+HEADING = "届いた照会・回答"
 
 
 def groups(user, day):
@@ -33,3 +36,21 @@ def test_a_department_sees_what_it_has_not_answered_and_nobody_else_does():
     assert SUBJECT not in str(group.rows)
     for role in (Role.CLERK, Role.OFFICE, Role.AUDITOR):
         assert groups(person(role), ON) == []
+
+
+def test_a_referral_is_the_departments_row_and_its_answer_the_offices_until_it_decides():
+    department, case = DepartmentFactory(name="収納課"), received(ON)
+    people = person(Role.CLERK, department), person(Role.OFFICE)
+
+    def rows():
+        """The clerk's and the office's."""
+        homes = [sections(inbox_of(user, ON).own.current.rows, ON) for user in people]
+        return [[row.task.detail for heading, rows in home for row in rows if heading == HEADING] for home in homes]
+
+    (referral,) = asked(case, department, due_on=ON + timedelta(days=14))
+    assert rows() == [["収納課への照会"], []]
+    answered(referral)
+    (clerks, (offices,)) = rows()
+    assert (clerks, offices.split()[0]) == ([], "収納課が回答")
+    decided(case)
+    assert rows() == [[], []]

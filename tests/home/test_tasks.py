@@ -2,6 +2,7 @@
 
 import re
 import time
+from dataclasses import replace
 from datetime import date
 
 import pytest
@@ -98,6 +99,13 @@ def test_a_legal_duty_without_a_fixed_day_has_its_own_row_at_once(inbox, code):
 
 def test_the_legal_duties_of_a_whole_import_share_a_row(inbox):
     assert headed(inbox(source("file_duties", [None] * 300, since=TODAY)).own) == [("速やかに行うもの", [(7, 300)])]
+
+
+def test_a_hand_over_stands_behind_the_legal_deadlines_and_takes_no_unread_task_along(inbox):
+    requests = source("requests", [3, *range(20, 80)])
+    requests.items[49] = replace(requests.items[49], is_handed_over=True)  # the last that is read
+    own = inbox(requests, source("referrals", [9], is_handed_over=True)).own
+    assert headed(own) == [("今週（6月5日まで）", [(3, 1)]), ("届いた照会・回答", [(9, 1), (68, 1)])]
 
 
 def test_a_returned_renewal_is_a_row_long_before_its_day(inbox):

@@ -6,6 +6,7 @@ import pytest
 from django.urls import reverse
 from django.utils import timezone
 
+from common.fields import typed_date
 from disclosures.demo.demo_samples import write_appeals
 from disclosures.models import Appeal, Outcome
 from disclosures.upgrading import update_reference_data
@@ -16,7 +17,10 @@ from incidents.models import DutyReply
 from organization.models import Role, User
 from records.contracts import yearly_contracts
 from records.contracts.services import renewals
+from records.models import LeadTime
+from records.planning.deadlines import submission_deadline
 from records.proposals.services.steps import request_approval
+from records.sheets.kinds import LINKAGE
 from tests.audits.factories import eight_items, found, planned
 from tests.disclosures import standing
 from tests.file_register import factories as files
@@ -134,3 +138,19 @@ def test_no_step_takes_a_case_of_many_steps_off_the_badge(department):
     leaks.reported(department, "200名分")
     own = inbox_of(person(Role.OFFICE), timezone.localdate()).own
     assert (own.total, own.urls) == (1, [])
+
+
+def test_a_draft_is_not_late_before_its_deadline(department):
+    start = timezone.localdate() + timedelta(days=90)
+    clerk = person(Role.CLERK, department)
+    proposals.draft(department=department, linked_on=str(start), **proposals.CONFIRMED)
+
+    def draft_row(later):
+        return next(row for row in own_rows(clerk, later) if row.source.code == "drafts")
+
+    assert draft_row(20).days < 0  # no 提出期限 is known
+    LeadTime(days=30, basis="見本の要綱").save_as(SYSTEM, action="edit_reference")
+    deadline = submission_deadline([LINKAGE], typed_date(str(start)), timezone.localdate()).day
+    assert (draft_row(20).day, draft_row(20).task.detail[:4]) == (deadline, "提出期限")
+    assert draft_row(0).days <= 7  # one that was just broken off stays near
+    assert draft_row(70).days < 0

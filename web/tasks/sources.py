@@ -2,7 +2,7 @@
 
 from collections.abc import Callable, Collection, Hashable, Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
-from datetime import date, time
+from datetime import date, time, timedelta
 from enum import Enum, auto
 from functools import reduce
 from operator import attrgetter, or_
@@ -14,6 +14,7 @@ from django.urls import reverse
 from django.utils.text import Truncator
 
 from common.countdown import Countdown
+from common.working_days import rolled
 from history.models import TrackedModel
 from organization import modules, rules
 from organization.models import Department, Role, User
@@ -60,6 +61,7 @@ class Task:
     priority: Priority | None = None  # if not that of its source
     duty: str = ""  # the name of the legal duty that it is: once it is a row, no other task of its case hides it
     is_undated: bool = False  # the law says 速やかに and names no day, so it gets no target day
+    is_handed_over: bool = False  # a 照会 or its answer has reached the user: it is a row, whatever its day
 
 
 @dataclass(frozen=True)
@@ -218,6 +220,14 @@ class TaskSource:
     def countdown(self, deadline: date) -> Countdown:
         """The days left of a line."""
         return Countdown.to(deadline, self.day)
+
+    def target_from(self, start: date, allowed: int) -> date:
+        """Return the last open day within the days allowed. It does not depend on today."""
+        last = start + timedelta(days=allowed)
+        target = Countdown.to(last, start).until or last
+        if allowed and not self.is_urgent:  # what arrives on Friday evening is not late on Monday morning
+            return max(target, rolled(start + timedelta(days=1)))
+        return target
 
     def is_in_calendar(self) -> bool:
         """Whether the user's calendar has this source; no query."""

@@ -17,7 +17,8 @@ from records.filings.pages import filing_of, labels_of
 from records.filings.same_partner import left_sheets
 from records.filings.sheets import PaperSheet, RecordSheet
 from records.models import OutOfPurposeUseVersion, Proposal, ReviewComment
-from records.planning.deadlines import submission_deadline
+from records.planning.deadlines import Deadlines
+from records.planning.draft_deadlines import deadline_of
 from records.planning.procedures import reviewed_procedures
 from records.proposals.forms.steps import AcceptForm, HandOnForm, WithoutFieldsForm
 from records.proposals.late_filings import LateFiling, late_filing
@@ -30,13 +31,11 @@ from records.proposals.views.step_base import StepView
 from records.register.facts import require_current
 from records.register.services.revisions import is_untouched
 from records.review.aids import takes_clauses
-from records.review.checks.fields import start_field
 from records.review.checks.places import places
 from records.review.checks.running import Checks, check_file
 from records.review.services.comments import Part, Place, comment_on_proposal
 from records.review.services.completeness import missing_fields, require_complete
 from records.sheets import buffering
-from records.sheets.kinds import kind_of
 from records.states import UNDER_REVIEW, Status
 from registry.cells.filing import Filing
 from registry.cells.forms import ReviewForm
@@ -137,8 +136,6 @@ class HandOnView(FilingView):
 
     def page_context(self, form: WithoutFieldsForm) -> dict[str, Any]:
         unsaved = buffering.unsaved(self.user, [*self.records, *self.proposal.papers.in_use()])
-        starts = [getattr(one, start_field(one)) for one in self.records if not one.is_end]
-        first = min((one for one in starts if one.start), key=lambda one: one.start, default=None)
         filing = self.get_filing()
         record = filing.shown.record if isinstance(filing.shown, RecordSheet) else None
         return super().page_context(form) | {
@@ -148,7 +145,7 @@ class HandOnView(FilingView):
             "is_untouched": record and is_untouched(record),
             "takes_clauses": record and takes_clauses(record) and not record.is_end,
             "unsaved": unsaved,
-            "deadline": first and submission_deadline([*map(kind_of, self.records)], first, self.today),
+            "deadline": deadline_of(self.records, Deadlines(self.today)),
         }
 
 

@@ -78,9 +78,10 @@ class Deadlines:
             late = "開始予定日を過ぎているため、事後届出になります。理由を添えて提出してください。"
             return Deadline(None, [late], True)
         is_consulted = any(map(self._is_consulted, kinds))
-        meetings = [one for one in self._meetings if one.held_on < first and one.is_consulted == is_consulted]
+        meetings = [meeting for meeting in self._meetings if meeting.held_on < first]
+        meetings = [meeting for meeting in meetings if meeting.is_consulted == is_consulted]
         # A meeting whose papers were due already is of no use, unless there is no other.
-        meetings = [one for one in meetings if (one.papers_due_on or today) >= today] or meetings
+        meetings = [meeting for meeting in meetings if (meeting.papers_due_on or today) >= today] or meetings
         codes = {"", *(kind.code for kind in kinds)}
         rule = next((rule for rule in self._lead_times if rule.kind in codes), None)
         found = [_by_lead_time(rule, first), (_by_consultation if is_consulted else _by_report)(meetings)]

@@ -32,6 +32,7 @@ from disclosures.models import Appeal, DisclosureRequest, Letter, LetterKind
 from disclosures.requesters.services.people import note_visit, person_of
 from dispatches import omissions
 from dispatches.models import Mode, approval_mode
+from dispatches.numbers import show_last_number
 from dispatches.register import with_same_number
 from dispatches.services.rows import of_draft
 from dispatches.steps import SUBMIT
@@ -159,8 +160,11 @@ class LetterStep(FormStep):
             preview["why"] = "".join(
                 str(words) for one in self._forms() for each in one.errors.values() for words in each
             )
+        shown = self._form(None, {one.name: one.data for one in form}) if is_typing else form
+        if self.letter:
+            show_last_number(shown, "number", LETTERS, self.letter)
         return preview | {
-            "form": self._form(None, {one.name: one.data for one in form}) if is_typing else form,
+            "form": shown,
             "found": self.found, "letter": self.stored, "lock": self.lock,
             "differences": list(self._differences()) if self.stale else [],
             "special_notes": decision_cautions.notes_on(self.case) if self.decides else [],

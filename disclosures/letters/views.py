@@ -33,6 +33,7 @@ from disclosures.models import DisclosureRequest, Letter, LetterKind, LetterStat
 from disclosures.requesters.moves import present_addressee
 from disclosures.requesters.views.guarding import ConfidentialMixin, confidential
 from dispatches.models import Approval, Mode, approval_mode
+from dispatches.numbers import show_last_number
 from dispatches.steps import SUBMIT
 from dispatches.views.mixins import IssueMixin, SubmitMixin
 from organization import rules
@@ -229,6 +230,11 @@ class EditLetterView(SubmitMixin, LetterFormView):
         if letter.status != LetterStatus.DRAFT:
             return {}
         return {"outdated": why_outdated(letter, services.words_of(letter))}
+
+    def get_form(self, form_class: Any = None) -> Any:
+        form = super().get_form(form_class)
+        show_last_number(form, "number", LETTERS, self.object)
+        return form
 
     def get_form_kwargs(self) -> dict[str, Any]:
         """The look is written down before the boxes are filled."""

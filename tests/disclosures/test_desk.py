@@ -355,3 +355,10 @@ def test_the_purposes_of_a_department_that_is_gone_are_found_under_its_successor
     old, today = desk.case.referrals.get().department, timezone.localdate()
     reorganize([old], [NewDepartment("承継課", old.parent, "課長")], on=today, actor=SYSTEM, reason="改正")
     assert "業務登録「健康相談」から" in desk.clerk.get(desk.case.get_absolute_url()).text
+
+
+def test_the_empty_number_has_the_last_one_beside_it(desk):
+    other = answered_request()
+    assert "前回は、" not in desk.clerk.get(other.get_absolute_url()).text
+    press(desk.clerk, desk.case, **SUBMIT, **BLANKS, kind="full")
+    assert "前回は、8総第1号" in desk.clerk.get(other.get_absolute_url()).text

@@ -55,6 +55,7 @@ def buttons(user: User, *, is_setting_up: bool = False) -> list[Shortcut]:
     routine = [
         (rules.may(user, "move_staff"), Shortcut("一括異動", url_of("move_staff"), "out")),
         (rules.may(user, "edit_organization"), Shortcut("担当と異動", url_of("people_list"), "people")),
+        (Role.ADMIN in user.roles_today, Shortcut("管理サイト", url_of("admin:index"), "db")),
         (is_secretary, Shortcut("会議を登録", url_of("create_meeting"), "plus")),
     ]
     pressing = [

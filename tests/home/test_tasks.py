@@ -268,6 +268,7 @@ def test_each_role_finds_its_ways_to_start(client):
     ]
     assert shortcuts.starts(office) == []
     assert buttons(person(Role.SECRETARIAT)) == {"会議を登録": ""}
+    assert "管理サイト" in buttons(person(Role.ADMIN))
     assert buttons(office) == {"事故を報告": "btn-d", "請求を受付": ""}
 
 

@@ -5,6 +5,7 @@ from typing import Any
 
 from django import forms
 from django.core.exceptions import ValidationError
+from django.db.models import F
 
 from common import persons
 from file_register.kinds import PublicRegister
@@ -145,7 +146,8 @@ class LinkActivityForm(StepForm):
     def __init__(self, *args: Any, version: PersonalFileVersion, today: date, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
         own, others = [], []
-        rows = ActivityVersion.objects.nameable(today).exclude(valid_from=None).order_by("activity__number", "name")
+        rows = ActivityVersion.objects.nameable(today).exclude(valid_from=None)
+        rows = rows.order_by(F("activity__number").asc(nulls_last=True), "name")
         for key, number, name, department in rows.values_list("activity", "activity__number", "name", "department"):
             (own if department == version.department_id else others).append((key, f"{number or ''}　{name}".strip()))
         groups = [(version.department.full_name, own), ("他の課", others)]

@@ -4,7 +4,7 @@ from datetime import date
 from typing import Any
 
 from django import forms
-from django.db.models import QuerySet
+from django.db.models import F, QuerySet
 
 from common.fields import PartialDateFormField
 from common.forms import WardForm
@@ -152,7 +152,7 @@ class QuestionsForm(WardForm):
         own = rules.permitted(sections, actor, "create_proposal")
         self.departments = list(own)
         rows = ActivityVersion.objects.select_related("activity", "department__parent").order_by(
-            "activity__number", "pk"
+            F("activity__number").asc(nulls_last=True), "pk"
         )
         fields: dict[str, Any] = self.fields
         fields["providing_activity"].queryset = rows.as_of(day)

@@ -5,6 +5,7 @@ from datetime import date
 from typing import Any
 
 from django import forms
+from django.db.models import F
 from django.utils import timezone
 
 from common.formfields import RowsChosenField
@@ -117,7 +118,8 @@ class AddRecordsForm(TokenForm):
     def __init__(self, *args: Any, department: Department, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
         nameable = ActivityVersion.objects.nameable(timezone.localdate()).filter(department=department)
-        self.fields["activities"].queryset = nameable.select_related("activity").order_by("activity__number", "pk")
+        numbered_first = F("activity__number").asc(nulls_last=True)
+        self.fields["activities"].queryset = nameable.select_related("activity").order_by(numbered_first, "pk")
 
     def clean_kind(self) -> RecordKind:
         """The kind itself."""

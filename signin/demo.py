@@ -24,10 +24,10 @@ class Tour(NamedTuple):
 
 
 _SUGGESTIONS = (
-    Suggestion("kokai-tanto", "情報公開課 担当", "課から届いた外部委託の案件を審査する"),
-    Suggestion("shuno-tanto", "収納課 担当", "「事業者に委託する」を選択し、質問に答える"),
-    Suggestion("shingikai", "審議会事務局", "次回の会議の次第に、案件を追加する"),
-    Suggestion("kansa", "監査事務局 担当", "「健康診査」で変更履歴を検索する"),
+    Suggestion("kokai-tanto", "情報公開課 担当", "「健康診査の受診勧奨」を審査し、不要な「電話番号」にコメントする"),
+    Suggestion("shuno-tanto", "収納課 担当", "差し戻された「スマートフォン決済」の案件を、コメントに沿って修正する"),
+    Suggestion("shingikai", "審議会事務局", "「第2回審議会」を開会し、「第3回審議会」の次第に案件を追加する"),
+    Suggestion("kansa", "監査事務局 担当", "「健診予約」で変更履歴を検索する"),
 )
 
 

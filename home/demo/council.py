@@ -1,4 +1,4 @@
-"""A sample 期 of the council with its members, a meeting that waits for its minutes, and a coming one."""
+"""A sample 期 of the council with its members, and three meetings: one held, one to open and one to prepare."""
 
 from collections.abc import Sequence
 from datetime import date, time
@@ -12,6 +12,7 @@ from councils.models import (
     AgendaItem,
     Answer,
     Appointment,
+    Attendance,
     BlockKind,
     Body,
     Meeting,
@@ -34,6 +35,8 @@ from registry.demo import MARK
 KNOWN_TERM, KNOWN_YEAR, TERM_YEARS = 7, 2012, 2
 OPENS_AT, CLOSES_AT = time(14), time(15, 30)
 DAYS_AHEAD = 24
+PAPERS_DUE_IN_DAYS = 2  # so soon that the coming meeting is a row of the secretariat's home
+PAPERS_DUE_DAYS_AGO = 21  # before any waiting matter arose, so that each waits for the coming meeting
 
 
 def load_council(scenario: Scenario, proposals: Sequence[Proposal]) -> None:
@@ -41,6 +44,7 @@ def load_council(scenario: Scenario, proposals: Sequence[Proposal]) -> None:
     _end_known_term()
     term = _term(scenario)
     _held_meeting(scenario, term)
+    _todays_meeting(scenario, term)
     _coming_meeting(scenario, term, proposals)
     term.body.store_as(SYSTEM, action=ACTION, hears_activities_from=scenario.ago(90))
 
@@ -94,8 +98,19 @@ def _held_meeting(scenario: Scenario, term: Term) -> None:
     meetings.close_meeting(meeting, starts_at=OPENS_AT, ends_at=CLOSES_AT, actor=SYSTEM, observers=0)
 
 
+def _todays_meeting(scenario: Scenario, term: Term) -> None:
+    """On the day of loading even where that is a holiday, because no meeting opens before its day."""
+    meeting = _meeting(term, "today", scenario.today, scenario.before(PAPERS_DUE_DAYS_AGO))
+    block = agenda.add_block(meeting, kind=BlockKind.REPORT, actor=SYSTEM)
+    presenter = scenario.departments["disclosure"].name
+    for report in scenario.data["reports_of_today"]:
+        item = agenda.add_item(block, title=f"{MARK}{report['title']}", presenter=presenter, actor=SYSTEM)
+        _add_paper(item, report["text"])
+    _note_answers(attendance.call_members(meeting, actor=SYSTEM))
+
+
 def _coming_meeting(scenario: Scenario, term: Term, proposals: Sequence[Proposal]) -> None:
-    meeting = _meeting(term, "coming", scenario.ahead(DAYS_AHEAD), scenario.ahead(10))
+    meeting = _meeting(term, "coming", scenario.ahead(DAYS_AHEAD), scenario.ahead(PAPERS_DUE_IN_DAYS))
     block = agenda.add_block(meeting, kind=BlockKind.CONSULTATION, actor=SYSTEM)
     presenter = scenario.departments["disclosure"].name
     item = agenda.add_item(block, title=f"{MARK}安全管理措置の基準の見直しについて", presenter=presenter, actor=SYSTEM)
@@ -103,7 +118,10 @@ def _coming_meeting(scenario: Scenario, term: Term, proposals: Sequence[Proposal
     _add_paper(item, "書類の持出しと廃棄に関する基準の見直しについて、意見を求める。")
     for proposal in proposals:
         add_filing_papers(agenda.put_on_agenda(meeting, proposal, kind=BlockKind.REPORT, actor=SYSTEM), actor=SYSTEM)
-    answered = attendance.call_members(meeting, actor=SYSTEM)[:-3]
+    _note_answers(attendance.call_members(meeting, actor=SYSTEM)[:-3])
+
+
+def _note_answers(answered: list[Attendance]) -> None:
     for row in answered:
         row.answer = Answer.ABSENT if row.position == 6 else Answer.COMING
     save_all_as(answered, SYSTEM, action=ACTION)
@@ -115,7 +133,7 @@ def _meeting(term: Term, key: str, held_on: date, papers_due_on: date | None) ->
         term=term,
         held_on=held_on,
         starts_at=OPENS_AT,
-        place=f"{MARK}区役所の会議室",
+        place="区役所の会議室（見本）",
         papers_due_on=papers_due_on,
         token=token("meeting", key),
         actor=SYSTEM,
@@ -124,4 +142,4 @@ def _meeting(term: Term, key: str, held_on: date, papers_due_on: date | None) ->
 
 
 def _add_paper(item: AgendaItem, text: str) -> None:
-    papers.add_paper(item, title=item.title, text=f"{MARK}{text}", is_ready=True, actor=SYSTEM)
+    papers.add_paper(item, title=item.title, text=text, is_ready=True, actor=SYSTEM)

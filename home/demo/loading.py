@@ -3,7 +3,7 @@
 import json
 import uuid
 from contextlib import nullcontext
-from datetime import date
+from datetime import date, timedelta
 from pathlib import Path
 
 from django.conf import settings
@@ -22,13 +22,16 @@ from history.writing import SYSTEM, request_id
 from home.demo import assessments, audits, council, incidents, proposals, registers, reports, requests, surveys
 from home.demo.custom_fields import load_custom_fields
 from home.demo.oversight import load_oversight
-from home.demo.past import load_past
+from home.demo.past import past_stories
 from home.demo.safeguards import load_safeguards
 from home.demo.scenario import Scenario
 from home.demo.settings import load_settings
+from home.demo.timeline import Story, Timeline, Turn
 from notices.models import Notice
 from organization.models import Role
 from records.demo.demo import load_ward
+
+_READ_AFTER = timedelta(days=6)
 
 
 def load_demo(ward: str, *, in_background: bool = False) -> None:
@@ -58,26 +61,24 @@ def load_samples(ward: str, today: date) -> None:
         load_custom_fields(scenario)
         proposals.settle_old_proposals(scenario)
         requests.finish_old_requests(scenario)
+        proposals.fill_in_first_activity(scenario)
         registers.load_records(scenario)
-        load_past(scenario)
         registers.load_files(scenario)
         registers.settle_file_duties(scenario)
         requests.load_finished_requests(scenario)
         incidents.load_closed_incidents(scenario)
         surveys.load_last_survey(scenario)
-        reports.carry_over_earlier_years(scenario)
         Notice.objects.filter(read_at=None).update(read_at=timezone.now())  # of what is over
 
-        council.load_council(scenario, proposals.load_proposals(scenario))
         proposals.load_activity(scenario)
         assessments.load_assessments(scenario)
         audits.load_audits(scenario)
         surveys.load_open_survey(scenario)
-        requests.load_open_requests(scenario)
         incidents.load_open_incidents(scenario)
-        load_safeguards(scenario)
+        _play_stories(scenario)
+        reports.carry_over_earlier_years(scenario)
+        council.load_council(scenario, proposals.scheduled_proposals(scenario))
         load_oversight(scenario)
-        _draw_up_disposal(scenario)
         register_issued()
         _ask_for_approvals()
 
@@ -100,10 +101,22 @@ def _ask_for_approvals() -> None:
     ApprovalPolicy(mode=Mode.IN_APPLICATION).save_as(SYSTEM, action="load_demo")
 
 
-def _draw_up_disposal(scenario: Scenario) -> None:
+def _play_stories(scenario: Scenario) -> None:
+    """Load all that the demo's users did themselves."""
+    timeline = Timeline(scenario)
+    timeline.add(registers.import_linkages(scenario), *past_stories(scenario), *proposals.stories(scenario))
+    timeline.add(_draw_up_disposal(scenario))
+    requests.load_open_requests(scenario, timeline)
+    load_safeguards(scenario, timeline)
+    timeline.play()
+    old_notices = Notice.objects.filter(read_at=None, created_at__lt=timezone.now() - _READ_AFTER)
+    old_notices.update(read_at=timezone.now())
+
+
+def _draw_up_disposal(scenario: Scenario) -> Story:
     day = scenario.ago(2)
-    with scenario.acting(Role.OFFICE, day) as officer:
-        draw_up_disposal(on=day, due_on=scenario.ahead(28), actor=officer)
+    officer = yield Turn(Role.OFFICE, day)
+    draw_up_disposal(on=day, due_on=scenario.ahead(28), actor=officer)
 
 
 def scenario_of(ward: str, today: date) -> Scenario:

@@ -1,23 +1,29 @@
 """Sample proposals, one at each stage, and the sample steps that settle those of the real papers."""
 
 from collections.abc import Mapping
-from datetime import date
+from datetime import date, timedelta
 from typing import Any
+from uuid import UUID
 
 from common.wareki import PartialDate
 from history.writing import SYSTEM, Actor
-from home.demo.registers import GROUND_REASON, PROTECTION, categories
+from home.demo.registers import GROUND_REASON, categories
 from home.demo.scenario import ACTION, Scenario, token
-from organization.charge_holders import holders
+from home.demo.timeline import Story, Turn
 from organization.demo import SAMPLE
-from organization.models import Role
+from organization.models import Role, User
 from records.contracts.inspections import INSPECTION, overdue_inspections
 from records.contracts.services import supervision
+from records.interview.script import questions
+from records.interview.services import answer_questions
 from records.models import ActGround, OutsourcingVersion, Proposal
 from records.proposals.services import drafting, settling, steps
+from records.review.commenting import places_of
+from records.review.services.comments import comment_on_proposal
 from records.sheets.kinds import KINDS, LINKAGE, OUTSOURCING
 from records.states import Route, Status
 from registry import services as registry
+from registry.cells.states import SEE_COMMENTS
 from registry.demo import ALL_FIELDS_NOTE, MARK
 
 # Under the Act, which lets the council be told of a proposal that it can no longer be asked about.
@@ -39,63 +45,86 @@ def settle_old_proposals(scenario: Scenario) -> None:
         supervision.add_supervision(record, values=values, token=token("inspection", due.record), actor=SYSTEM)
 
 
-def load_proposals(scenario: Scenario) -> list[Proposal]:
-    """The proposals of the fixture; returns those that are to go on the coming meeting's agenda."""
-    made = [(item["stage"], _load(scenario, item)) for item in scenario.data["proposals"]]
-    return [proposal for stage, proposal in made if stage == "scheduled"]
+def fill_in_first_activity(scenario: Scenario) -> None:
+    """Give real wording to the 業務 that a visitor finds at the top of 収納課's choice."""
+    item = scenario.data["first_activity"]
+    scenario.activity(item["business"]).store_as(SYSTEM, action=ACTION, **item["values"])
 
 
-def _load(scenario: Scenario, item: Mapping[str, Any]) -> Proposal:
+def stories(scenario: Scenario) -> list[Story]:
+    return [_file(scenario, item) for item in scenario.data["proposals"]]
+
+
+def scheduled_proposals(scenario: Scenario) -> list[Proposal]:
+    """Return those that are to go on the coming meeting's agenda."""
+    tokens = [_token(item) for item in scenario.data["proposals"] if item["stage"] == "scheduled"]
+    return list(Proposal.objects.filter(token__in=tokens).order_by("pk"))
+
+
+def _token(item: Mapping[str, Any]) -> UUID:
+    return token("proposal", item["title"])
+
+
+def _file(scenario: Scenario, item: Mapping[str, Any]) -> Story:
+    """Take a proposal as far as its stage. The office acts a day after the department."""
     stage = item["stage"]
-    if stage == "submitted":
-        return _submit(scenario, item)
-    proposal = _draft(scenario, item)
-    if stage != "draft":
-        steps.request_approval(proposal, actor=SYSTEM)
-    if stage not in {"draft", "awaiting_head"}:
-        steps.approve_proposal(proposal, actor=SYSTEM, on=scenario.ago(item["days"]))
-    if stage == "returned":
-        officer = next(iter(holders([Role.OFFICE], scenario.today)))  # only a person may return a proposal
-        steps.return_proposal(proposal, reason=f"{MARK}{item['reason']}", actor=officer)
-    if stage in {"accepted", "scheduled"}:
-        settling.accept_proposal(proposal, actor=SYSTEM, routes=dict.fromkeys(proposal.records(), Route.REPORT))
-    return proposal
-
-
-def _submit(scenario: Scenario, item: Mapping[str, Any]) -> Proposal:
-    """A visitor reviews these first, and the page names who submitted and who approved them."""
-    activity = scenario.activity(item["business"])
     day = scenario.ago(item["days"])
-    with scenario.acting(Role.CLERK, day, activity.department) as clerk:
-        proposal = _draft(scenario, item, clerk)
-        (record,) = proposal.records()
-        drafting.edit_record(record, values=categories(activity), lock=record.lock, actor=clerk)
-        steps.request_approval(proposal, actor=clerk)
-    with scenario.acting(Role.HEAD, day, activity.department, hour=14) as head:
-        return steps.approve_proposal(proposal, actor=head, on=day)
+    department = scenario.activity(item["business"]).department
+    clerk = yield Turn(Role.CLERK, day, department)
+    proposal = _draft(scenario, item, clerk)
+    if stage == "draft":
+        return
+    steps.request_approval(proposal, actor=clerk)
+    if stage == "awaiting_head":
+        return
+    head = yield Turn(Role.HEAD, day, department, hour=14)
+    steps.approve_proposal(proposal, actor=head, on=day)
+    if stage == "submitted":
+        return
+    officer = yield Turn(Role.OFFICE, scenario.ago(item["days"] - 1), hour=16)
+    if stage == "returned":
+        _return(proposal, item["comments"], officer)
+    else:
+        settling.accept_proposal(proposal, actor=officer, routes=dict.fromkeys(proposal.records(), Route.REPORT))
 
 
-def _draft(scenario: Scenario, item: Mapping[str, Any], writer: Actor = SYSTEM) -> Proposal:
-    activity, key = scenario.activity(item["business"]), token("proposal", item["title"])
+def _return(proposal: Proposal, comments: Mapping[str, str], officer: User) -> None:
+    (record,) = proposal.records()
+    places = [place for place in places_of(record) if place.name in comments]
+    comment_on_proposal(proposal, part=record, places=places, texts=comments, actor=officer)
+    steps.return_proposal(proposal, reason=SEE_COMMENTS, actor=officer)
+
+
+def _draft(scenario: Scenario, item: Mapping[str, Any], clerk: Actor) -> Proposal:
+    activity = scenario.activity(item["business"])
+    key = _token(item)
     proposal = drafting.create_proposal(
         title=f"{MARK}{item['title']}",
         department=activity.department,
         token=key,
-        actor=writer,
+        actor=clerk,
         source_note=ALL_FIELDS_NOTE,
     )
-    (record,) = drafting.add_records(proposal, kind=KINDS[item["kind"]], activities=[activity], token=key, actor=SYSTEM)
-    values = {name: f"{MARK}{text}" for name, text in item["values"].items()} | _values_of_kind(scenario, item)
-    drafting.edit_record(record, values=values, lock=record.lock, actor=SYSTEM)
+    (record,) = drafting.add_records(proposal, kind=KINDS[item["kind"]], activities=[activity], token=key, actor=clerk)
+    values = item["values"] | categories(activity) | _values_of_kind(scenario, item)
+    chosen = {}
+    if item["stage"] != "draft":
+        chosen = scenario.data["answers"][item["kind"]] | item.get("answers", {})
+    answers = {questions()[name]: codes for name, codes in chosen.items()}
+    answer_questions(record, questions=[], values=values, answers=answers, lock=record.lock, actor=clerk)
     return proposal
 
 
 def _values_of_kind(scenario: Scenario, item: Mapping[str, Any]) -> dict[str, Any]:
-    start = PartialDate.of(scenario.ahead(75).replace(day=1))
+    first_day = scenario.ahead(75).replace(day=1)
+    start = PartialDate.of(first_day)
+    if "months" in item:
+        after = (first_day + timedelta(days=31 * item["months"])).replace(day=1)
+        return {"period_from": start, "period_to": PartialDate.of(after - timedelta(days=1))}
     if item["kind"] == LINKAGE.code:
         return {"linked_on": start}
     if item["kind"] == OUTSOURCING.code:
-        return {"continues_from": start, "protection": PROTECTION}
+        return {"continues_from": start}
     provider = scenario.activity(item["from"])
     return {
         "continues_from": start,
@@ -105,7 +134,7 @@ def _values_of_kind(scenario: Scenario, item: Mapping[str, Any]) -> dict[str, An
         "providing_activity_name": provider.name,
         "kinds": ["family_register"],
         "grounds": [ActGround.INTERNAL.value],
-        "ground_reason": GROUND_REASON,
+        "ground_reason": GROUND_REASON.removeprefix(MARK),
     }
 
 

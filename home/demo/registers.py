@@ -21,6 +21,7 @@ from file_register.services.publishing import correct_file_entry, publish_file_e
 from file_register.services.steps import abolish_personal_file
 from history.writing import SYSTEM, Actor
 from home.demo.scenario import ACTION, Scenario, letter, token
+from home.demo.timeline import Story, Turn
 from organization.demo import SAMPLE
 from organization.models import Role
 from records.contracts.partner_names import PartnerBook
@@ -40,29 +41,43 @@ FIRST_YEAR = 2022
 ACT_BEGINS = date(2023, 4, 1)
 ENDING = {17: 40, 9: 65, 26: 80}  # place in the register: days until the period ends
 LATE_INSPECTIONS = {7: 368}  # place in the register: days since the last inspection
-IMPORTED_DAYS_AGO = 26  # the 電算結合, before anybody changed one
+FIRST_IMPORT_DAYS_AGO = 54
+IMPORTED_DAYS_AGO = 22  # the 電算結合: before anybody changed one, and within the 30 days of 通常と異なる操作
 YEARLY = 4  # so many contracts of 収納課 are about to run out
 
 Values = dict[str, Any]
 
 
 def load_records(scenario: Scenario) -> None:
-    """As many 外部委託 and 電算結合 as the ward's scale still lacks, and the 目的外利用 and 外部提供 of the fixture."""
+    """As many 外部委託 as the ward's scale still lacks, and the 目的外利用 and 外部提供 of the fixture."""
     partners, today = PartnerBook(), scenario.today
     _save(OUTSOURCING, _lacking(scenario, OUTSOURCING, _outsourcings(scenario)), partners, today)
-    with scenario.acting(Role.OFFICE, scenario.ago(IMPORTED_DAYS_AGO)) as officer:
-        _save(LINKAGE, _lacking(scenario, LINKAGE, _linkages(scenario)), partners, today, officer)
     _save(OUT_OF_PURPOSE, [_use(scenario, item) for item in scenario.data["uses"]], partners, scenario.today)
     _save(PROVISION, [_provision(scenario, item) for item in scenario.data["provisions"]], partners, scenario.today)
+
+
+def import_linkages(scenario: Scenario) -> Story:
+    """The office imports the two 電算結合 of the README's tour, and later as many as the ward's scale lacks."""
+    rows = []
+    for item in (scenario.data["audited_linkage"], scenario.data["printed_linkage"]):
+        business = scenario.activity(item["business"])
+        rows.append(_shared(business, ACT_BEGINS) | categories(business) | item["values"])
+    officer = yield Turn(Role.OFFICE, scenario.before(FIRST_IMPORT_DAYS_AGO))
+    _save(LINKAGE, rows, PartnerBook(), scenario.today, officer, batch="tour")
+    officer = yield Turn(Role.OFFICE, scenario.before(IMPORTED_DAYS_AGO), hour=9)
+    _save(LINKAGE, _lacking(scenario, LINKAGE, _linkages(scenario)), PartnerBook(), scenario.today, officer)
 
 
 def _lacking(scenario: Scenario, kind: RecordKind, made: Iterator[Values]) -> list[Values]:
     return list(islice(made, scenario.data["in_force"][kind.code] - kind.model.objects.as_of(scenario.today).count()))
 
 
-def _save(kind: RecordKind, rows: Sequence[Values], partners: PartnerBook, today: date, actor: Actor = SYSTEM) -> None:
+def _save(
+    kind: RecordKind, rows: Sequence[Values], partners: PartnerBook, today: date, actor: Actor = SYSTEM, batch: str = ""
+) -> None:
     records = [
-        migrating.build(kind, values, token=token(kind.code, place), today=today) for place, values in enumerate(rows)
+        migrating.build(kind, values, token=token(kind.code + batch, place), today=today)
+        for place, values in enumerate(rows)
     ]
     for record in records:
         record.proposal.source_note = ALL_FIELDS_NOTE

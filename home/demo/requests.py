@@ -33,6 +33,7 @@ from disclosures.requesters.services.people import Proof
 from history.writing import SYSTEM
 from home.demo.originals import attach_record
 from home.demo.scenario import Scenario, letter, token
+from home.demo.timeline import Story, Timeline, Turn
 from organization.demo import SAMPLE
 from organization.models import Role
 from registry.demo import MARK
@@ -87,7 +88,7 @@ def _texts(place: int) -> dict[str, str]:
     return {"name": f"見本　{letter(place)}", "address": ADDRESS[place % 4 > 0], "subject": f"{MARK}{subject}"}
 
 
-def load_open_requests(scenario: Scenario) -> None:
+def load_open_requests(scenario: Scenario, timeline: Timeline) -> None:
     """Received in the order of their days, each taken as far as its stage."""
     for place, item in enumerate(sorted(scenario.data["open_requests"], key=lambda item: -item["days"])):
         day = scenario.ago(item["days"])
@@ -96,23 +97,23 @@ def load_open_requests(scenario: Scenario) -> None:
             text = f"{MARK}対象となる年度を記入してください。"
             due_on = scenario.ahead(10)
             corrections.ask_request_correction(case, text=text, asked_on=day, due_on=due_on, on=day, actor=SYSTEM)
-            _send_correction(scenario, case, day)
+            timeline.add(_send_correction(case, day))
         elif item["stage"] != "received":
             _refer(scenario, case, item, day)
 
 
-def _send_correction(scenario: Scenario, case: DisclosureRequest, day: date) -> None:
+def _send_correction(case: DisclosureRequest, day: date) -> Story:
     """The ward asks for no 決裁 yet, so the letter is a 要確認操作."""
     about = next(one.key for one in subjects_of(case) if one.kind == LetterKind.CORRECTION)
-    with scenario.acting(Role.OFFICE, day, hour=15) as officer:
-        draft = letters.draft_letter(case, about=about, paper_day=day, actor=officer)
-        words = letters.words_of(draft)
-        head = {name: words[name] for name in letters.HEAD}
-        texts = {one["key"]: one["text"] for one in words["sections"]}
-        draft = letters.edit_letter(
-            draft, number="見本第1号", paper_day=day, head=head, texts=texts, lock=draft.lock, actor=officer
-        )
-        letters.issue_letter(draft, lock=draft.lock, on=day, actor=officer)
+    officer = yield Turn(Role.OFFICE, day, hour=15)
+    draft = letters.draft_letter(case, about=about, paper_day=day, actor=officer)
+    words = letters.words_of(draft)
+    head = {name: words[name] for name in letters.HEAD}
+    texts = {one["key"]: one["text"] for one in words["sections"]}
+    draft = letters.edit_letter(
+        draft, number="見本第1号", paper_day=day, head=head, texts=texts, lock=draft.lock, actor=officer
+    )
+    letters.issue_letter(draft, lock=draft.lock, on=day, actor=officer)
 
 
 def _receive(item: Mapping[str, Any], name: str, day: date) -> DisclosureRequest:

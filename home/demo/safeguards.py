@@ -1,22 +1,23 @@
 """A year of safeguards under way, in which a few departments are behind."""
 
-from datetime import timedelta
+from datetime import date, timedelta
 from itertools import count
 
 from common import fiscal_year
 from common.working_days import rolled
 from history.writing import SYSTEM
 from home.demo.scenario import ACTION, Scenario, letter, token
+from home.demo.timeline import Story, Timeline, Turn
 from organization.models import Department, Role
 from registry.demo import MARK
 from safeguards.board import evidence
 from safeguards.board.scopes import Scope
 from safeguards.imports import Line
-from safeguards.models import CheckReply, Duty, LoggedSystem, SafeguardPlan
+from safeguards.models import CheckReply, Duty, LoggedSystem, SafeguardPlan, SelfCheck
 from safeguards.services import courses, logs, plans, roster, self_checks
 
 
-def load_safeguards(scenario: Scenario) -> None:
+def load_safeguards(scenario: Scenario, timeline: Timeline) -> None:
     """With the departments that the fixture names."""
     begun = scenario.ago(100)
     days = {
@@ -25,13 +26,15 @@ def load_safeguards(scenario: Scenario) -> None:
         "logs_from": begun.replace(day=1),
     }
     values = dict.fromkeys(Duty.values, True) | days
-    with scenario.acting(Role.OFFICE, begun) as officer:
+    timeline.play(before=begun)  # the other stories of the safeguards need the plan before they can be added
+    with scenario.acting(Role.OFFICE, begun, hour=9) as officer:
         plan = SafeguardPlan(fiscal_year=scenario.year)
         plan = plans.plan_safeguards(plan, values=values, lock=0, actor=officer, on=begun)
     _designate(scenario)
     _train(scenario, plan)
-    _check(scenario, plan)
-    _review_logs(scenario)
+    for sheet in plan.sheets.exclude(department__in=_named(scenario, "unanswered")).select_related("department"):
+        timeline.add(_check(scenario, sheet))
+    _review_logs(scenario, timeline)
 
 
 def _named(scenario: Scenario, key: str) -> list[Department]:
@@ -77,25 +80,24 @@ def _train(scenario: Scenario, plan: SafeguardPlan) -> None:
     )
 
 
-def _check(scenario: Scenario, plan: SafeguardPlan) -> None:
+def _check(scenario: Scenario, sheet: SelfCheck) -> Story:
     day = scenario.ago(12)
     unmet = self_checks.Said(CheckReply.UNMET, f"{MARK}持ち運びの記録簿を作成する。", scenario.ahead(20))
-    for sheet in plan.sheets.exclude(department__in=_named(scenario, "unanswered")).select_related("department"):
-        has_unmet = sheet.department in _named(scenario, "unmet")
-        answers = {
-            row.item_id: unmet if has_unmet and "持ち運ぶ" in row.text else self_checks.Said(CheckReply.MET)
-            for row in self_checks.answers_of(sheet, day)
-        }
-        role = Role.HEAD if sheet.department in _named(scenario, "self_approved") else Role.CLERK
-        with scenario.acting(role, day, sheet.department, hour=11) as writer:
-            self_checks.answer_self_check(sheet, answers=answers, lock=0, actor=writer, on=day)
-            self_checks.submit_self_check(sheet, actor=writer, on=day)
-        if sheet.department not in _named(scenario, "unapproved"):
-            with scenario.acting(Role.HEAD, day, sheet.department, hour=15) as head:
-                self_checks.approve_self_check(sheet, actor=head, on=day)
+    has_unmet = sheet.department in _named(scenario, "unmet")
+    answers = {
+        row.item_id: unmet if has_unmet and "持ち運ぶ" in row.text else self_checks.Said(CheckReply.MET)
+        for row in self_checks.answers_of(sheet, day)
+    }
+    role = Role.HEAD if sheet.department in _named(scenario, "self_approved") else Role.CLERK
+    writer = yield Turn(role, day, sheet.department, hour=11)
+    self_checks.answer_self_check(sheet, answers=answers, lock=0, actor=writer, on=day)
+    self_checks.submit_self_check(sheet, actor=writer, on=day)
+    if sheet.department not in _named(scenario, "unapproved"):
+        head = yield Turn(Role.HEAD, day, sheet.department, hour=15)
+        self_checks.approve_self_check(sheet, actor=head, on=day)
 
 
-def _review_logs(scenario: Scenario) -> None:
+def _review_logs(scenario: Scenario, timeline: Timeline) -> None:
     for key, name in scenario.data["safeguards"]["systems"].items():
         system = LoggedSystem(name=f"{MARK}{name}", department=scenario.departments[key])
         system.valid_from = fiscal_year.first_day(scenario.year)
@@ -106,8 +108,11 @@ def _review_logs(scenario: Scenario) -> None:
         is_left = one.department_id in behind and one.due_on >= scenario.today
         if one.last < scenario.today and not is_left:
             day = min(rolled(one.last + timedelta(days=5)), scenario.today)
-            values = {"first_day": one.first, "last_day": one.last, "reviewed_on": day, "reviewer": "見本Ａ"}
-            values["method"] = f"{MARK}操作ログと申請書の突合"
-            with scenario.acting(Role.CLERK, day, one.system.department) as clerk:
-                key = token(one.system, one.last)
-                logs.record_log_review(one.system, values=values, token=key, actor=clerk, on=day)
+            timeline.add(_review_log(one.system, one.first, one.last, day))
+
+
+def _review_log(system: LoggedSystem, first: date, last: date, day: date) -> Story:
+    values = {"first_day": first, "last_day": last, "reviewed_on": day, "reviewer": "見本Ａ"}
+    values["method"] = f"{MARK}操作ログと申請書の突合"
+    clerk = yield Turn(Role.CLERK, day, system.department)
+    logs.record_log_review(system, values=values, token=token(system, last), actor=clerk, on=day)

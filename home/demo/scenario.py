@@ -53,12 +53,16 @@ class Scenario:
             yield next(iter(holders([role], self.today, department)), SYSTEM)
         connection.finish()  # type: ignore[attr-defined]  # or the chain would hold the steps by table, not by time
 
-    def ago(self, days: int) -> date:
-        """A working day about so long ago, but in this fiscal year: last year's report counts no open case."""
+    def before(self, days: int) -> date:
+        """Return the last working day at least so long ago."""
         day = self.today - timedelta(days=days)
         while is_closed(day):
             day -= timedelta(days=1)
-        return max(day, fiscal_year.first_day(self.year))
+        return day
+
+    def ago(self, days: int) -> date:
+        """A working day about so long ago, but in this fiscal year: last year's report counts no open case."""
+        return max(self.before(days), fiscal_year.first_day(self.year))
 
     def ahead(self, days: int) -> date:
         """The first working day at least so far ahead."""

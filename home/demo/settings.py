@@ -6,10 +6,11 @@ from common.regime import Regime
 from disclosures.models import ExecutionPolicy, FeeSchedule, TermPolicy
 from file_register.models import FilePolicy
 from history.writing import SYSTEM
+from home.demo.registers import FIRST_IMPORT_DAYS_AGO
 from home.demo.scenario import ACTION, Scenario
 from incidents.models import ResponsePolicy
 from organization.demo import SAMPLE
-from organization.models import OrganHead, Ward
+from organization.models import OrganHead, Role, Ward
 from organization.services import head_organ, save_ward
 from printing.models import SheetLayout
 from records.models import LeadTime
@@ -21,7 +22,9 @@ _INVENTED = f"{MARK}区の実際の設定ではありません。"
 def load_settings(scenario: Scenario) -> None:
     """All but the way of approval, which is chosen after the samples' own papers were issued."""
     _name_sender(scenario)
-    _number_forms(scenario)
+    # A sheet keeps the layout that it was registered under, so the numbers must be older than the samples.
+    with scenario.acting(Role.OFFICE, scenario.before(FIRST_IMPORT_DAYS_AGO + 1)):
+        _number_forms(scenario)
     adopt_all_layouts(actor=SYSTEM, on=scenario.today)
     policies = [
         LeadTime(days=14, basis=SAMPLE),

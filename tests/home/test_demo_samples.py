@@ -45,6 +45,7 @@ from reports.facts import stocks_on
 from reports.models import AnnualReport
 from safeguards.board.rows import read_board
 from tests.ending import end_transaction
+from tests.home.suggestions import follow_the_suggestions
 from tests.wards import add_samples, copy_ward
 from web.tasks import TaskSource
 from web.tasks.queries import dues
@@ -103,6 +104,7 @@ def test_the_samples_live_on_the_day_of_loading_and_leave_the_real_papers_as_the
     if today == RECORDED_ON:
         check_the_released_tasks(today)
     check_homes(today)
+    follow_the_suggestions()
     check_report_and_public_pages(today)
     check_a_second_loading(today)
     case = DisclosureRequest.objects.get(status=RequestStatus.DECIDED, outcomes__notified_on=None)
@@ -152,7 +154,7 @@ def check_the_past(today):
     assert [kind for kind, rows in lists.items() if not rows] == []
     by_people = list(IndexedChange.objects.filter(actor__isnull=False))
     assert max(row.written_at for row in by_people) <= timezone.now()
-    if today.month != 4:  # the samples begin with the fiscal year
+    if today.month != 4:  # the open cases begin with the fiscal year
         assert page["late"]
         assert len({timezone.localdate(row.written_at) for row in by_people}) > 10
     assert len({row.actor for row in by_people}) > 10

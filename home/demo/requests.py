@@ -109,7 +109,7 @@ def _send_correction(case: DisclosureRequest, day: date) -> Story:
     draft = letters.draft_letter(case, about=about, paper_day=day, actor=officer)
     words = letters.words_of(draft)
     head = {name: words[name] for name in letters.HEAD}
-    texts = {one["key"]: one["text"] for one in words["sections"]}
+    texts = {section["key"]: section["text"] for section in words["sections"]}
     draft = letters.edit_letter(
         draft, number="見本第1号", paper_day=day, head=head, texts=texts, lock=draft.lock, actor=officer
     )

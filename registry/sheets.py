@@ -74,7 +74,7 @@ def values(version: ActivityVersion) -> Mapping[str, Any]:
     annotated = {key: getattr(version, f"box_{key}", None) for key in links.BOXES}
     linked = getattr(version, "link_boxes", annotated)
     return {
-        **{key: _yes_no(linked.get(key)) for key in links.BOXES},
+        **{key: _yes_no(_known(key, linked.get(key))) for key in links.BOXES},
         "number": version.activity.number or _number(version.number_as_printed),
         "name": version.name,
         "purpose": version.purpose,
@@ -175,6 +175,11 @@ def _number(typed: str) -> str:
         return parse(typed).number
     except BusinessNumberError:
         return typed
+
+
+def _known(box: str, is_linked: bool | None) -> bool | None:
+    """A municipality that keeps such records elsewhere has not said 無."""
+    return None if is_linked is False and links.is_switched_off(box) else is_linked
 
 
 def _yes_no(value: bool | None) -> list[str]:

@@ -9,6 +9,7 @@ from django.utils import timezone
 from lxml import html
 
 from history.writing import SYSTEM
+from organization.models import Ward
 from printing import output, sheets
 from printing.models import SheetLayout
 from records.sheets.kinds import LINKAGE
@@ -86,6 +87,12 @@ def test_of_a_draft_prints_blank_dates_and_empty_boxes(ward):
     assert "☑" not in content
     assert "業務の開始年月日年月日登録年月日年月日変更年月日年月日廃止年月日年月日外部委託" in content
     assert content.endswith("電算結合□有□無個人情報ファイル□有□無")
+
+
+def test_leaves_a_box_blank_whose_records_are_not_kept_here(ward):
+    version = registered_activity(ward.department)
+    Ward(name="練馬区", modules_off="outsourcing inspections").save_as(SYSTEM, action="choose_modules")
+    assert "外部委託□有□無目的外利用□有☑無" in text(version)
 
 
 def test_says_which_links_the_business_has_on_its_day(ward):

@@ -38,7 +38,6 @@ from councils.models import (
     FollowUp,
     FollowUpStatus,
     Meeting,
-    MeetingPaper,
     MeetingStatus,
     Minutes,
     MinutesStatus,
@@ -47,6 +46,7 @@ from councils.models import (
 )
 from councils.models.votes import NO_DECISION
 from councils.papers import readiness
+from councils.papers.counts import items_without_paper
 from councils.papers.packet_contents import OUTDATED, is_outdated
 from dispatches.models import Dispatch
 from dispatches.models import Status as DispatchStatus
@@ -118,7 +118,6 @@ class MeetingsAhead(Secretariats):
     has_further_steps = True
 
     def read(self, rows: QuerySet) -> QuerySet:
-        paper = MeetingPaper.objects.filter(item=OuterRef("items__pk"), is_removed=False)
         kept, is_asked = Q(items__is_removed=False), Q(items__block__kind=BlockKind.CONSULTATION)
         packets = Distribution.objects.filter(meeting=OuterRef("pk"), paper=None)
         counted = rows.annotate(
@@ -128,7 +127,7 @@ class MeetingsAhead(Secretariats):
             packet_sent_on=Subquery(packets.values("distributed_on")[:1]),
             asked=Count("items", filter=kept & is_asked),
             told=Count("items", filter=kept & ~is_asked),
-            bare=Count("items", filter=kept & Q(~Exists(paper))),
+            bare=items_without_paper(),
         )
         return super().read(counted)
 
@@ -140,6 +139,8 @@ class MeetingsAhead(Secretariats):
         step = {}
         if is_due:
             step = {"verb": "会議の結果を記録する", "button": "記録", "step_url": reverse("run_meeting", args=[row.pk])}
+            if row.held_on == self.day and row.status != MeetingStatus.OPEN and not row.is_written:
+                step |= {"verb": "会議を開会する", "button": "開会"}
         elif reissue := self._reissue_task(row):
             return reissue
         elif row.has_packet and is_outdated(row.distributions.filter(paper=None).first()):

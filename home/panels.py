@@ -5,11 +5,12 @@ from datetime import date
 from functools import partial
 from typing import NamedTuple
 
-from django.db.models import Count, Exists, OuterRef, Q, QuerySet, Value
+from django.db.models import Count, Q, QuerySet, Value
 
 from audits.models import TrailCheck
 from common import fiscal_year
-from councils.models import BlockKind, Meeting, MeetingPaper
+from councils.models import BlockKind, Meeting
+from councils.papers.counts import items_without_paper
 from councils.papers.readiness import UNDER_WAY
 from disclosures.models import DisclosureRequest
 from history.memo import Memo
@@ -64,12 +65,11 @@ def panels_of(user: User, today: date, trail: dict[int, object]) -> Panels:
 
 
 def _next_meeting(today: date) -> Meeting | None:
-    papers = MeetingPaper.objects.filter(item=OuterRef("items__pk"), is_removed=False)
     is_kept = Q(items__is_removed=False)
     meetings = Meeting.objects.filter(status__in=UNDER_WAY, held_on__gte=today).annotate(
         item_count=Count("items", filter=is_kept),
         consultation_count=Count("items", filter=is_kept & Q(items__block__kind=BlockKind.CONSULTATION)),
-        bare_item_count=Count("items", filter=is_kept & Q(~Exists(papers))),
+        bare_item_count=items_without_paper(),
     )
     meeting: Meeting | None = meetings.select_related("body").order_by("held_on", "starts_at", "pk").first()
     return meeting

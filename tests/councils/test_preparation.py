@@ -232,6 +232,7 @@ def test_an_oral_report_lacks_no_paper(meeting, secretary, subject):
     assert [words for words in ("資料がありません", "資料のない報告", "未提出") if words in page.response.text] == []
     assert "口頭" in words_of(page.root.get_element_by_id(f"item-{item.pk}"))
     assert "資料一式を確定" in map(words_of, page.buttons())
+    assert "資料のない議題" not in visitor.open(reverse("home")).response.text
 
     adding = visitor.open(reverse("add_agenda_item", args=[meeting.pk]))
     assert press(visitor, adding, "追加", title="指針", block="consultation", is_oral="on").status == 422

@@ -83,7 +83,9 @@ def mend(visitor, title):
 
 
 def hold_and_prepare(visitor, to_open, to_prepare):
-    press(visitor, open_task(visitor, to_open), "開会")
+    opening = open_task(visitor, to_open)
+    assert "定足数に不足" not in opening.response.text
+    press(visitor, opening, "開会")
     assert Meeting.objects.get(status=MeetingStatus.OPEN).held_on == timezone.localdate()
 
     coming = Meeting.objects.get(held_on__gt=timezone.localdate())

@@ -24,6 +24,7 @@ def test_each_example_on_the_form_names_its_kind():
     [
         (("", []), ("氏名、病歴", []), [NAME, HEALTH]),
         (("", []), ("氏名、病歴", [OTHER]), [OTHER]),
+        (("", []), ("氏名、聴力検査の結果", []), [NAME, HEALTH]),
         (("", []), ("整理番号", []), []),
         (("氏名、病歴", [NAME, HEALTH]), ("氏名、所得", [NAME, HEALTH]), [NAME, ECONOMY]),
         (("氏名、病歴", [NAME, HEALTH]), ("氏名、病歴", [NAME]), [NAME]),

@@ -22,5 +22,5 @@ def record_values(record):
 def with_unsaved_input(client, url):
     """The form of an activity or a file, which opens only for who left something unsaved in it."""
     user = client.get("/").wsgi_request.user
-    buffering.keep(user, f"{url}#0", str(uuid4()), "{}", at=timezone.now())
+    buffering.keep(user, f"{url}#0", uuid4().hex[:20], "{}", at=timezone.now())
     return client.get(url)

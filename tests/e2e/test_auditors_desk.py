@@ -99,7 +99,7 @@ def test_each_of_the_auditors_five_questions_takes_at_most_three_pages(ward):
         page.get_by_text("詳細条件", exact=True).click()
         for label, text in {"操作者": "kokai-tanto", "開始日": last.replace(day=1), "終了日": last}.items():
             page.get_by_role("search", name="変更履歴").get_by_label(label, exact=True).fill(str(text))
-        walk.next("絞り込む")
+        follow(main.get_by_role("button", name="絞り込む"))
         expect(main.get_by_role("row").filter(has_text="先月直した目的")).to_be_visible()
     with question():  # what took effect without a second person
         walk.start("通常と異なる操作")

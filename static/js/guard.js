@@ -36,7 +36,9 @@ export const isWorthKeeping = (form) => isPosted(form) && !form.querySelector(SE
 const holdsText = (form, except = []) => {
   const isRefused = form.matches(".is-error, :has(.is-error)");
   const boxes = [...form.elements].filter((one) => one.matches(TEXT_BOX) && !except.includes(one.name));
-  return boxes.some((box) => box.value.trim() && (isRefused || box.value !== box.defaultValue));
+  // Beside a button that takes only some fields, a short one may just hold the day that was offered.
+  const cameBack = (box) => isRefused && (!except.length || box.matches("textarea"));
+  return boxes.some((box) => box.value.trim() && (cameBack(box) || box.value !== box.defaultValue));
 };
 
 export const leavesText = ({ target, submitter }) =>

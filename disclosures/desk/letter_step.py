@@ -160,7 +160,7 @@ class LetterStep(FormStep):
             preview["why"] = "".join(
                 str(words) for one in self._forms() for each in one.errors.values() for words in each
             )
-        shown = self._form(None, {one.name: one.data for one in form}) if is_typing else form
+        shown = self._form(None, {field.name: field.data for field in form}) if is_typing else form
         if self.letter:
             show_last_number(shown, "number", LETTERS, self.letter)
         return preview | {

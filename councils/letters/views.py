@@ -193,7 +193,7 @@ class IssueLetterView(IssueMixin, LetterPreviewView):
 
     def asks_number(self) -> bool:
         """The number is approved with the letter, so from the 決裁依頼 on it is changed by 編集."""
-        return self.standing.approval not in SUBMITTED or NUMBER in self.request.POST
+        return self.standing.approval not in SUBMITTED or (NUMBER in self.request.POST and self.stale is None)
 
     @transaction.atomic
     def take(self, form: forms.IssueForm) -> CouncilLetter:

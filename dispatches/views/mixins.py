@@ -20,7 +20,7 @@ from dispatches import kinds, omissions
 from dispatches.bundles import sheets_html
 from dispatches.forms import ISSUING, LEFT, PRINT, SENT, approval_fields, left_fields, released_fields, take_particulars
 from dispatches.kinds import Options
-from dispatches.models import Approval, Dispatch, Mode, approval_mode
+from dispatches.models import SUBMITTED, Approval, Dispatch, Mode, approval_mode
 from dispatches.numbers import NUMBER, number_field
 from dispatches.previews import DatedPreview, dated_preview
 from dispatches.register import with_same_number
@@ -120,7 +120,7 @@ class IssueMixin(ServiceFormView):
         sent = self.request.POST
         if AS_OFFERED in (sent.get(ISSUING), sent.get(SUBMIT)):
             form.data = {name: form.get_initial_for_field(field, name) for name, field in form.fields.items()}
-            if NUMBER in sent:
+            if NUMBER in sent and self.standing.approval not in SUBMITTED:  # an older tab must not undo a 決裁
                 form.data[NUMBER] = sent[NUMBER]
             if SUBMIT in sent:
                 form.data[SUBMIT] = AS_OFFERED

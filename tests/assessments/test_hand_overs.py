@@ -173,7 +173,7 @@ def test_from_the_first_question_to_the_publication_in_21_page_loads(people, set
     assert tasks(clerk, "assessments")[0].is_awaited
     assert tasks(office, "assessments")[0].step_url == meeting.get_absolute_url()
     walk.home(office)
-    walk.press("記録*")
+    walk.press("開会*")
     walk.press("全員出席で開会*")
     result = {"items": [item.pk], "method": "none", "result": "conditional", "conditions": "委託先を明記すること。"}
     walk.press("*結果を記録*", **result)

@@ -14,6 +14,7 @@ from councils.meetings.services.outcomes import record_outcome
 from councils.models import Distribution, LetterKind, Result, Subject
 from councils.papers.services import add_paper, distribute
 from dispatches.models import Dispatch
+from dispatches.services.approvals import approve_dispatch
 from history.writing import SYSTEM
 from notices import jobs
 from notices.models import Job
@@ -234,7 +235,25 @@ def test_an_oral_report_lacks_no_paper(meeting, secretary, subject):
     assert "資料一式を確定" in map(words_of, page.buttons())
     assert "資料のない議題" not in visitor.open(reverse("home")).response.text
 
+    url = reverse("edit_agenda_item", args=[item.pk])
+    visitor.client.post(url, {"title": "近況の報告", "lock": meeting.items.get().lock})
+    assert meeting.items.values_list("title", "is_oral").get() == ("近況の報告", True)
+    press(visitor, visitor.open(url), "保存", is_oral=[])
+    assert not meeting.items.get().is_oral
+
     adding = visitor.open(reverse("add_agenda_item", args=[meeting.pk]))
     assert press(visitor, adding, "追加", title="指針", block="consultation", is_oral="on").status == 422
     press(visitor, adding, "追加", title="予定", is_oral="on")
     assert meeting.items.get(title="予定").is_oral
+
+
+def test_an_older_tab_does_not_blank_the_number_of_an_approved_notice(meeting):
+    desk = office()
+    visitor = Visitor(person(Role.SECRETARIAT, desk.department))
+    told(meeting)
+    choose()
+    older, newer = (visitor.open(meeting.get_absolute_url()) for _ in range(2))
+    press(visitor, newer, "決裁依頼", document_number="見本第4号")
+    approve_dispatch(Dispatch.objects.get(), on=timezone.localdate(), actor=desk.head)
+    press(visitor, older, "決裁依頼")
+    assert Dispatch.objects.values_list("approval", "number").get() == ("approved", "見本第4号")

@@ -2,7 +2,7 @@
 
 from collections import defaultdict
 from collections.abc import Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import date
 from typing import Any
 
@@ -22,7 +22,8 @@ from history.changes import Change, Entry, entries, trails_of
 from history.links import Link
 from history.stories import Story
 from history.verifying import INSERTED, Fault, check
-from incidents.models import Incident
+from incidents.cases import count_history
+from incidents.models import Incident, Quantity
 from organization.models import User
 from printing import sheets
 from printing.errors import NoLayout
@@ -96,7 +97,10 @@ class Recorded:
 
     def writes(self) -> list[Entry]:
         """Return its history as a plain list, newest first."""
-        return display.named(entries(self.story.rows))
+        return [
+            replace(write, subject=count_history.subject_of(write.row)) if isinstance(write.row, Quantity) else write
+            for write in display.named(entries(self.story.rows))
+        ]
 
     def sheet_history_url(self, change: Link | None = None) -> str:
         """Return the page that shows its history on its sheet; empty for a row that has none."""

@@ -9,10 +9,14 @@ from incidents.models.quantities import count_words
 _LABELS = {Counted.AFFECTED: "件数・人数", Counted.HANDLED: "取扱数"}
 
 
+def subject_of(row: Quantity) -> str:
+    return f"件数・人数（{row}）"
+
+
 def with_count_changes(entries: list[changes.Entry], incident: Incident) -> list[changes.Entry]:
     """Put the figures before and after each request in place of the removal of single rows."""
     trail = list(Quantity.history.filter(incident=incident).order_by("history_id"))
-    removals = tuple(written.instance.trail_subject for written in trail)
+    removals = tuple(subject_of(written.instance) for written in trail)
     found = []
     for entry in entries:
         own = [

@@ -94,10 +94,6 @@ class Quantity(TrackedModel):
         return in_words(self)
 
     @property
-    def trail_subject(self) -> str:
-        return f"{super().trail_subject}（{self}）"
-
-    @property
     def counts_persons(self) -> bool:
         """Tell whether this is a number of distinct persons."""
         return self.unit == PERSONS and not self.is_gross

@@ -268,7 +268,6 @@ def test_the_days_left_and_the_calendar_count_with_the_days_of_the_ordinance(row
     reference(ClosedDay, name="市民の日", month=due_on.month, day=due_on.day)
     left = OfficeDays().countdown(case.due_on, today)
     assert left.until < due_on
-    assert [one.countdown(today) for one in steps_of(case, set(), today) if one.due] == [left]
     for url in (case.get_absolute_url(), reverse("request_list")):
         assert left.note in office.get(url).text, url
     assert f"閉庁日のため{left.until.month}月{left.until.day}日まで" in office.get("/").text

@@ -112,7 +112,7 @@ def test_a_text_is_warned_of_and_offered_again_when_another_button_leaves_its_pa
     assert warnings == ["beforeunload"]
     page.goto(reverse("run_meeting", args=[item.meeting_id]))
     warnings.clear()
-    page.locator("[name=items]").first.check()
+    page.locator("[name=items][type=checkbox]").first.check()
     page.locator("[name=at]").evaluate("box => (box.value = '10:30')")
     type_press_and_restore("#settle summary", "[name=opinion]", "[data-takes]")
     assert warnings == ["beforeunload"]

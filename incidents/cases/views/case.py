@@ -135,7 +135,7 @@ def _history(incident: Incident, papers: Sequence[Statement], user: User) -> lis
     subjects |= {paper: paper.get_kind_display() for paper in papers if paper.incident_id == incident.pk}
     # These rows are replaced, not edited, so only their names tell what changed.
     subjects |= {share: f"事故の所管（{share.name}）" for share in incident.departments.all()}
-    subjects |= {count: count.trail_subject for count in incident.quantities.all()}
+    subjects |= {count: count_history.subject_of(count) for count in incident.quantities.all()}
     subjects |= {answer: answer.article for answer in incident.duty_answers.all()}
     for name in ("events", "tellings", "measures"):
         subjects |= {row: str(row._meta.verbose_name) for row in getattr(incident, name).all()}

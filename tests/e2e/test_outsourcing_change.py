@@ -51,7 +51,8 @@ def test_from_the_record_in_force_to_the_decision_of_its_change(ward):
     clerk.get_by_role("link", name="委託内容").click()
     fill(clerk, {"どの作業を委託しますか": WORK, "変更する日": "R7.4.1", "変更の理由": REASON})
     clerk.get_by_role("button", name="変更の案件を作成").click()
-    expect(clerk.locator("#cell-period_from .chg")).to_have_text("令和7年4月1日")
+    expect(clerk.get_by_text(re.compile("変更.令和7年4月1日"))).to_be_visible()
+    expect(clerk.locator("#cell-period_from .chg")).to_have_count(0)
     assert fold("".join(clerk.locator("#cell-work .chg").all_inner_texts())) == fold(MARKED)
     title = f"{before.subject}（変更）"
     clerk.get_by_role("navigation", name="現在の位置").get_by_role("link").last.click()

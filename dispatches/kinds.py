@@ -238,7 +238,7 @@ class PaperKind:
         """Act on them once the sending is recorded, and return a sentence that says what was done."""
         return ""
 
-    def url_after_sending(self, row: Model) -> str:
+    def url_after_sending(self, row: Any) -> str:
         """Return where its first sending leads on to; empty for the page from which the user came."""
         return ""
 

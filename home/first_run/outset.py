@@ -13,6 +13,7 @@ from common import municipality
 from exchange import presenting
 from file_register.models import PersonalFileVersion
 from history.memo import Memo
+from history.versions import VersionModel
 from home.first_run.open_settings import Setting, open_settings
 from operations.health import backups
 from organization import modules, rules
@@ -87,7 +88,8 @@ def outset_of(user: User, today: date, trail: dict[int, object]) -> Outset | Non
 
 
 def _read(user: User, today: date) -> _Facts:
-    models = [ActivityVersion, PersonalFileVersion, *(kind.model for kind in KINDS.values())]
+    models: list[type[VersionModel]] = [ActivityVersion, PersonalFileVersion]
+    models += [kind.model for kind in KINDS.values()]
     sections, people, has_staff, *entries = Ward.objects.values_list(
         _count(Department.objects.sections().as_of(today)),
         _count(User.objects.filter(is_active=True)),

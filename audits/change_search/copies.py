@@ -5,7 +5,7 @@ from collections.abc import Collection
 from django.apps import apps
 from django.db.models import CharField, OuterRef, Subquery, TextField
 
-from audits.change_search.field_changes import fields_by_label
+from audits.change_search.field_changes import indexed_fields
 
 
 def former_texts(register: str, keys: Collection[int]) -> dict[int, dict[str, str]]:
@@ -17,7 +17,7 @@ def former_texts(register: str, keys: Collection[int]) -> dict[int, dict[str, st
     tracked = {field.name for field in history.model.tracked_fields}
     names = {
         label: field.name
-        for label, field in fields_by_label(register).items()
+        for label, field in indexed_fields(register).items()
         if type(field) in (CharField, TextField) and field.editable and not field.choices and field.name in tracked
     }
     rows = history.filter(pk__in=sources.values()).order_by().values_list("pk", *names.values())

@@ -57,7 +57,7 @@ class FieldChange:
 
 def net_changes(rows: Sequence[IndexedChange], former: Mapping[str, str] | None = None) -> list[FieldChange]:
     """`rows` are of one record, oldest first. A copy counts from `former`, and else from the values that it copied."""
-    fields = fields_by_label(rows[0].register)
+    fields = indexed_fields(rows[0].register)
     is_edited_copy = rows[0].is_creation and (bool(former) or any(row.changes for row in rows[1:]))
     values = {label: (former[label], after) for label, _, after in rows[0].changes if former and label in former}
     writes = rows[1:] if is_edited_copy else rows
@@ -94,7 +94,7 @@ def _is_bookkeeping(field: models.Field | None) -> bool:
 
 
 @cache
-def fields_by_label(register: str) -> dict[str, models.Field]:
+def indexed_fields(register: str) -> dict[str, models.Field]:
     """Return them by the label that the index has; none for a retired model."""
     if register not in registers.tracked_models():
         return {}

@@ -30,7 +30,7 @@ MAY_OVERWRITE = {"target_import_columns": "it steers the preview of an import, w
 MAY_DROP_TEXT = {
     "answer_import_question": "「行ごとに入力」 is the choice not to use the value for all rows",
     "record_distribution": "「未送付に戻す」 removes the day, which is the one field",
-    "answer_self_check": "only a 否 keeps its measure, as the field's note says",
+    "answer_self_check": "only a 否 has a measure, so one beside another reply is not stored",
     "approve_dispatch": "the comment is stored, but encrypted and not on the next page",
     "return_dispatch": "as `approve_dispatch`",
 }

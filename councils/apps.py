@@ -32,6 +32,7 @@ class CouncilsConfig(AppConfig):
         from councils.members.services.bodies import follow_renaming
         from councils.minutes import search_minutes
         from councils.minutes.sheets import register_minutes
+        from councils.papers.counts import coming_items_without_paper
         from councils.papers.distributing import register_work
         from councils.papers.packet import register_packet
         from councils.papers.sheets import register_meeting_paper
@@ -40,6 +41,7 @@ class CouncilsConfig(AppConfig):
         from councils.upgrading import after_migrate
         from dispatches import kinds
         from files.gate import exposures
+        from incidents.cases.council_reports import register_agenda_items
         from organization.renaming import ward_renamed
         from records.demo.demo import register_part
         from records.planning.deadlines import register_schedule
@@ -47,6 +49,7 @@ class CouncilsConfig(AppConfig):
         from records.proposals.services.routes import register_meetings
 
         register_agenda()
+        register_agenda_items(coming_items_without_paper)
         register_amendment()
         register_convocation()
         kinds.register(Convocations(), PublishedMinutes(), CouncilLetters())

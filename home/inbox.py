@@ -49,7 +49,7 @@ _MEMOS: dict[str, Memo[list[_Reading]]] = defaultdict(lambda: Memo(ignoring=quer
 
 
 def inbox_of(user: User, day: date, room: int = ROWS, trail: dict[int, object] | None = None) -> Inbox:
-    """A module's sources are read again only after a write to their tables. `trail`: as for `Memo.get`."""
+    """A group of sources is read again only after a write to their tables. `trail`: as for `Memo.get`."""
     sources = _sources(user, day)
     if sources and trail is not None:
         sources[0].shared("trail", lambda: trail)

@@ -48,6 +48,7 @@ class StaysToDecide(TaskSource):
     related = ["case"]
     assumed_days = 1
     is_urgent = True
+    kept_with = __name__
 
     def rows(self) -> QuerySet:
         events = AppealEvent.objects.standing()
@@ -78,6 +79,7 @@ class AppealsUnderWay(TaskSource):
     detail = "審理、裁決または裁決後の通知が残っています。"
     arose = Subquery(_LAST_EVENTS.order_by("-day")[:1])
     has_further_steps = True
+    kept_with = __name__
 
     def rows(self) -> QuerySet:
         decided = DisclosureRequest.objects.filter(~Q(status=RequestStatus.OPEN) | ~deadline_runs(), erased_on=None)

@@ -12,7 +12,7 @@ from incidents.audiences.messages import logs_of
 from incidents.audiences.updates import Update, updates_of, watched
 from incidents.cases.rechecks import to_judge
 from incidents.duties.standing import Duties
-from incidents.duties.tasks import KEPT_WITH, report_task, shared_duties
+from incidents.duties.tasks import report_task, shared_duties
 from incidents.models import Audience, Incident
 from web.tasks import Priority, Task, TaskSource, register
 from web.tasks.arrivals import last_written
@@ -45,7 +45,6 @@ class UpdatesOwed(TaskSource):
     related = ["kind", "partner", "department__parent"]
     queryset = watched(Incident.objects.all())
     arose = last_written(Incident)
-    kept_with = KEPT_WITH
 
     def read(self, rows: QuerySet) -> list[Untold]:
         cases = list(super().read(rows.filter(self.shared("incidents to judge", to_judge))))

@@ -22,8 +22,6 @@ from web.tasks import Calendar, Due, Task, TaskSource, department_names, registe
 from web.tasks.arrivals import first_written, last_written, latest
 from web.tasks.sources import WEEK
 
-# Sources that share `shared_duties` must be renewed together.
-KEPT_WITH = "incidents.tasks"
 TO_ACCEPT = "incidents_to_accept"
 _SHORT_NAMES = {Law.ACT: "法第68条", Law.MEDICAL: "法第26条", Law.MY_NUMBER: "番号法"}
 
@@ -84,7 +82,6 @@ class ReportsOwed(TaskSource):
     queryset = may_owe(Incident.objects.all())
     arose = first_written(Incident)
     has_further_steps = True
-    kept_with = KEPT_WITH
 
     def read(self, rows: QuerySet) -> list[Owed]:
         """An incident whose day of knowing is not exact comes first: more of its time may have run than it seems."""

@@ -23,6 +23,7 @@ class OutdatedCopies(TaskSource):
     actions, counted_in, list_url = ("update_entries",), "misfit_list", reverse_lazy("entry_update_list")
     is_computed, announces_arrival = True, False
     queryset, has_rows = EntryUpdate.objects.none(), False  # the sources have the rows
+    kept_with = __name__
 
     def own_rows(self) -> QuerySet:
         return self.rows()

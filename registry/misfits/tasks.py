@@ -37,6 +37,7 @@ class Misfits(TaskSource):
     counted_in: str | None = "misfit_list"
     is_computed, memo = True, code
     queryset, has_rows = Dismissal.objects.none(), False  # the rules have the rows
+    kept_with = __name__
 
     def own_rows(self) -> QuerySet:
         return self.rows()

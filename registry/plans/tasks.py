@@ -13,6 +13,7 @@ class PlanChangesToApprove(TaskSource):
     actions = ("approve_plan_change",)
     counted_in, due, related, detail = "activity_list", "due_on", ["department__parent"], "{row.department.full_name}"
     queryset = PlanChange.objects.all()
+    kept_with = __name__
 
 
 class PlanChangesToAccept(PlanChangesToApprove):

@@ -70,7 +70,6 @@ def hear(user, row, first, last):
 
 
 def test_a_far_round_is_the_departments_and_after_the_hearing_is_set_the_offices(people):
-    """W9."""
     clerk, office, department = people
     row = started(work(department, persons=350_000, held_from=date(2027, 6, 1)), judged_on=DAY, on=DAY)
     assert [[one.is_awaited for one in tasks(user, "assessments")] for user in (clerk, office)] == [[False], [True]]
@@ -92,7 +91,6 @@ def test_the_notice_of_a_step_is_read_with_the_step_whatever_it_says(people):
 
 
 def test_a_hearing_that_ends_after_the_day_of_publication_is_warned_of(people):
-    """W10."""
     clerk, office, department = people
     subject = work(department, persons=350_000)
     assessed(subject, Level.ALL)
@@ -262,7 +260,7 @@ def test_a_hearing_stands_on_the_public_page_until_it_is_taken_down(people):
     assert (client.post(url, {}).status_code, statuses()) == (303, [404, 404])
 
 
-def test_p20_the_public_page_says_that_a_work_has_ended(people):
+def test_the_public_page_says_that_a_work_has_ended(people):
     _, office, department = people
     row = published(submitted(with_sheet(started(work(department, persons=5000))), TODAY), TODAY)
     show_assessment(row, is_shown=True, actor=office)

@@ -16,7 +16,7 @@ from tests.seeds import seed_layouts
 pytestmark = pytest.mark.django_db
 
 
-def test_a19_the_paper_has_three_departments_one_mended_finding_and_one_open():
+def test_the_paper_has_three_departments_one_mended_finding_and_one_open():
     seed_layouts(SYSTEM)
     eight_items()
     settled()

@@ -60,7 +60,7 @@ def packet_text(meeting):
     return "".join("".join(pages_of(print_packet(meeting, timezone.localdate(), False))).split())
 
 
-def test_c2_each_event_is_in_the_packet_once_and_only_a_later_entry_comes_back(meeting, client):
+def test_each_event_is_in_the_packet_once_and_only_a_later_entry_comes_back(meeting, client):
     (matter,) = offered(meeting)
     assert not matter.is_task(date.min)
     client.force_login(person(Role.SECRETARIAT))

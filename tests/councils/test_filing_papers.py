@@ -70,7 +70,7 @@ def bold_words(pdf, page):
     return "".join(re.findall(r"<b>(.*?)</b>", xml))
 
 
-def test_c13_the_second_packet_has_the_reason_and_the_marks_and_the_first_stays(meeting):
+def test_the_second_packet_has_the_reason_and_the_marks_and_the_first_stays(meeting):
     values = UNDER_THE_ACT[OUT_OF_PURPOSE.code] | {"period_from": "R9.4.1", "period_to": "R10.3.31"}
     proposal = accepted_under_the_act(draft(OUT_OF_PURPOSE, **values))
     record_outcome(listed(meeting, proposal), result=Result.REPORTED, actor=SYSTEM)

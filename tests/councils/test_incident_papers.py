@@ -18,6 +18,7 @@ from tests.councils.factories import TermFactory, meeting_of
 from tests.incidents.factories import known
 from tests.organization.factories import person
 from tests.seeds import seed_layouts
+from tests.writes import rolled_back
 
 pytestmark = pytest.mark.django_db
 
@@ -37,6 +38,10 @@ def test_the_office_owes_the_report_until_it_is_issued_and_then_it_is_the_paper(
     assert [source.day_of(row) for row in source.read(source.own_rows())] == [due]
     client.force_login(office)
     assert "審議会への報告" in [step.title for step in client.get(incident.get_absolute_url()).context["steps"]]
+    with rolled_back():
+        item.store_as(SYSTEM, action="edit_agenda_item", is_oral=True)
+        assert not source.own_rows().exists()
+    item.refresh_from_db()
 
     report = draft_statement(
         incident, kind=StatementKind.COUNCIL_REPORT, law="", paper_day=today, token=uuid4(), actor=SYSTEM

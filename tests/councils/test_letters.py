@@ -111,7 +111,6 @@ def public_traces(opinion):
 
 
 def test_a_consultation_goes_over_two_meetings_to_its_published_opinion_with_nothing_typed_twice(w):
-    """This is case C9."""
 
     def approve_and_issue(page, number):
         """Each step leads to the next, and the wait for the 決裁 to the meeting."""

@@ -56,7 +56,6 @@ def term(today):
 
 
 def test_the_yearly_report_reaches_the_packet_as_it_was_issued(term, today):
-    """C6."""
     name_ward("見本区", actor=SYSTEM)
     office, year = person(Role.OFFICE), fiscal_year.of(today) - 1
     AnnualReport(fiscal_year=year).save_as(SYSTEM, action="edit_annual_report")

@@ -17,8 +17,8 @@ from councils.minutes.services.minutes import begin_minutes, publish_minutes, re
 from councils.minutes.services.minutes_corrections import abandon_minutes_correction, correct_minutes
 from councils.minutes.services.utterances import add_utterance
 from councils.minutes.services.ward_side import name_ward_speakers
+from councils.minutes.tasks import MinutesToWrite
 from councils.models import Meeting, Minutes, Result, Utterance
-from councils.tasks import MinutesToWrite
 from dispatches.steps import AS_OFFERED, SUBMIT
 from history.facts import FactsChanged
 from history.writing import SYSTEM

@@ -77,7 +77,7 @@ def printed(letter):
     return "".join("".join(pages_of(pdf)).split())
 
 
-def test_c3_a_point_is_asked_and_answered_with_an_opinion_under_one_item(item, client):
+def test_a_point_is_asked_and_answered_with_an_opinion_under_one_item(item, client):
     secretary = person(Role.SECRETARIAT)
     clerk = person(Role.CLERK, item.proposal.department)
     client.force_login(secretary)

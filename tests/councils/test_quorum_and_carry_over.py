@@ -10,6 +10,7 @@ from django.utils import timezone
 from councils.agenda.candidates import candidates
 from councils.agenda.services.agenda import add_block, add_item, give_number, remove_agenda_item
 from councils.agenda.services.carry_overs import add_carried_items, carried_over
+from councils.agenda.tasks import CarriedItems
 from councils.meetings.discrepancies import discrepancies
 from councils.meetings.services import meetings
 from councils.meetings.services.attendance import NobodyAttends, call_members, record_presence
@@ -19,7 +20,6 @@ from councils.meetings.services.outcomes import MovedOn, NoQuorum, TimeNeeded, b
 from councils.minutes.services.minutes import begin_minutes, publish_minutes, send_minutes, settle_minutes
 from councils.models import BlockKind, Meeting, Outcome, Result, Vote
 from councils.papers.services import add_paper, attach
-from councils.tasks import CarriedItems
 from history.writing import SYSTEM
 from organization.models import Role
 from records.sheets.kinds import OUT_OF_PURPOSE

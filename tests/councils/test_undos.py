@@ -15,6 +15,7 @@ from councils.meetings.services import meetings
 from councils.meetings.services.attendance import call_members, record_all_present, record_presence
 from councils.meetings.services.meeting_undos import CannotGoBack, reopen_meeting, undo_cancellation, undo_opening
 from councils.meetings.services.outcomes import MovedOn, settle_items, undo_outcome
+from councils.meetings.tasks import MeetingsToCorrect
 from councils.minutes.services.minutes import (
     begin_minutes,
     publish_minutes,
@@ -25,7 +26,6 @@ from councils.minutes.services.minutes import (
 )
 from councils.models import Answer, BlockKind, Meeting, Outcome, Result, Vote
 from councils.papers.services import add_paper
-from councils.tasks import MeetingsToCorrect
 from history.errors import DomainError, ReasonRequired
 from history.writing import SYSTEM
 from notices.models import Notice

@@ -117,7 +117,7 @@ def test_the_defence_gives_a_day_for_the_rebuttal_and_the_consultation_begins_fr
     assert TO_FILL not in page(consultation)
 
 
-def test_w6_a_ruling_is_a_draft_until_the_approval_of_its_paper_and_takes_that_day(w):
+def test_a_ruling_is_a_draft_until_the_approval_of_its_paper_and_takes_that_day(w):
     issued(edited(drafted(w.case, paper_day=ON), purpose="健康相談のため"))
     appeal, letter = draft(w, part_2="narrowed", opens_2="所属の名称")
     submitted = papers.submitted(letter, w.people, ENTERED)
@@ -221,7 +221,7 @@ def test_a_request_that_was_closed_before_the_board_could_be_told_stays_closed(w
     assert (again(w.case).status, refusals(w.case)) == (RequestStatus.CLOSED, [])
 
 
-def test_l16_a_withdrawn_appeal_has_no_ruling_and_the_board_is_told(w):
+def test_a_withdrawn_appeal_has_no_ruling_and_the_board_is_told(w):
     appeal = consulted(w.outcome)
     assert reverse("withdraw_appeal", args=[w.case.pk, appeal.pk]) in w.office.get(w.case.get_absolute_url()).text
     assert post(w, "withdraw_appeal", appeal, ruled_on=REPORTED).status_code == 303
@@ -248,7 +248,7 @@ def test_a_step_whose_purpose_has_gone_is_not_the_next_one(w):
     assert next_step(case) == "裁決"
 
 
-def test_l11_a_ruling_that_came_back_leaves_again_as_it_was_issued_under_a_new_cover(w, tmp_path):
+def test_a_ruling_that_came_back_leaves_again_as_it_was_issued_under_a_new_cover(w, tmp_path):
     appeal = advised(w, part_1="kept")
     course.rule_appeal(appeal, ruled_on=ENTERED, ruling=Ruling.REJECTED, reason="答申のとおり。", **BY)
     letter = issued(drafted(again(w.case), LetterKind.RULING, ENTERED))

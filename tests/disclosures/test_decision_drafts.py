@@ -98,7 +98,6 @@ def counted(case):
 
 
 def test_a_returned_full_disclosure_is_changed_in_place_and_one_letter_leaves_as_previewed(desk):
-    """L9."""
     case, page = desk.case, desk.clerk.get(desk.case.get_absolute_url())
     typed = {named(page, "text_purpose"): "別の目的", named(page, "line_3"): "北庁舎"}
     assert press(desk.clerk, page, **SUBMIT | BLANKS | typed).status_code == 303
@@ -131,7 +130,6 @@ def test_a_returned_full_disclosure_is_changed_in_place_and_one_letter_leaves_as
 
 @pytest.mark.parametrize("mode", [Mode.IN_APPLICATION, Mode.RECORDED])
 def test_the_wait_of_a_third_party_and_the_figures_count_from_the_approval(desk, monkeypatch, mode):
-    """L30."""
     choose(mode)
     asked_on, drafted_on, approved_on = (date(TODAY.year + 1, *day) for day in ((1, 18), (2, 1), (2, 8)))
     monkeypatch.setattr(timezone, "now", clock(drafted_on))

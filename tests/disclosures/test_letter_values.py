@@ -96,7 +96,7 @@ def as_of_an_earlier_release(letter):
 
 
 @pytest.mark.parametrize("is_upgraded", [True, False], ids=["before the upgrade", "on the layout's page"])
-def test_r21_stamps_in_place_of_postage_still_ask_for_230_yen(office, is_upgraded):
+def test_stamps_in_place_of_postage_still_ask_for_230_yen(office, is_upgraded):
     stamps = offer().replace(POSTAGE, STAMPS)
     if is_upgraded:
         store_offer(without_names(stamps))

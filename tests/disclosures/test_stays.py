@@ -66,7 +66,7 @@ def test_while_a_third_partys_appeal_is_pending_the_execution_says_so_and_asks(w
     assert w.office.post(url, typed | {"despite_appeal": "on"}).status_code == 303
 
 
-def test_l9_a_stay_forbids_the_disclosure_is_told_and_keeps_the_right_to_the_copies(w):
+def test_a_stay_forbids_the_disclosure_is_told_and_keeps_the_right_to_the_copies(w):
     url = reverse("stay_disclosure", args=[w.case.pk, w.appeal.pk])
     assert w.office.post(url, {"happened_on": STAYED, "note": "回復できない損害のおそれ"}).status_code == 303
     with refused(NotExecutable, match="執行停止中"):

@@ -44,7 +44,7 @@ def _case():
 _rows, case = shared(_case)
 
 
-def test_l3_the_mended_wording_is_what_is_asked_for_and_the_first_stays_on_record(case):
+def test_the_mended_wording_is_what_is_asked_for_and_the_first_stays_on_record(case):
     office, asked_on = signed_in(Role.OFFICE), RECEIVED_ON + DAY
     row = corrections.ask_request_correction(case, text="記録の特定", asked_on=asked_on, due_on=None, **BY)
     url = reverse("settle_request_correction", args=[case.pk, row.pk])
@@ -69,7 +69,7 @@ def once_more(case, day, days):
     return extending.extend_again(case, lock=again(case).lock, **given, **BY)
 
 
-def test_l12_a_deadline_is_extended_again_with_a_notice_of_its_own(case):
+def test_a_deadline_is_extended_again_with_a_notice_of_its_own(case):
     first, day = extended(case), date(2024, 7, 10)
     for sends_later in (True, False):
         with refused(DomainError, match="期限の再延長"):
@@ -111,7 +111,7 @@ def test_a_decision_on_a_part_says_what_becomes_of_the_rest(case):
     )
 
 
-def test_l5_a_partial_correction_names_both_parts_and_each_recipient_is_told_what_was_corrected(case):
+def test_a_partial_correction_names_both_parts_and_each_recipient_is_told_what_was_corrected(case):
     case = correction(information="納付の記録")
     decided(case, OutcomeKind.PARTLY_ACCEPTED, reason="電話のメモは、事実と認められるため。")
     notice = drafted(again(case), paper_day=ON)

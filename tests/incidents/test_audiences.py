@@ -122,7 +122,7 @@ def test_items_that_the_department_finds_later_are_judged_and_told_to_everybody_
     assert "本人への再通知" not in listed(office, incident)
 
 
-def test_i1_a_visit_and_then_the_cause_leave_nothing_owed(people):
+def test_a_visit_and_then_the_cause_leave_nothing_owed(people):
     office = people[0]
     incident = answered(known(str(TODAY), figures="1名分", data_items="氏名、住所、生年月日、負担割合", **CLEAR), TODAY)
     record_call(office, incident, means="visit", persons=1)
@@ -162,7 +162,7 @@ def test_calls_to_all_its_readers_settle_an_outdated_letter(people):
         ("名前、預金の番号", "reworded", False),
     ],
 )
-def test_i21_the_answer_says_whether_an_item_was_added(people, items, answer, is_owed):
+def test_the_answer_says_whether_an_item_was_added(people, items, answer, is_owed):
     incident = leak("140名分", data_items="氏名、口座番号", **FACTS)
     for kind, law in ((FINAL, "act"), (LETTER, "")):
         sent(incident, kind, TODAY, law)

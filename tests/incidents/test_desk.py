@@ -254,7 +254,6 @@ def test_a_second_paper_is_written_under_a_warning_and_the_head_is_led_from_one_
 
 
 def test_a_recovery_after_the_prompt_report_is_in_the_notice_and_the_final_report(people):
-    """Row L21."""
     approval.choose()
     incident = leak("30名分", "rule43_1", has_special_care=True, recovery="none")
     prompt = send_off(people, incident)

@@ -44,7 +44,6 @@ def test_the_office_and_its_head_hear_of_kind_and_size_and_the_it_section_of_an_
 
 
 def test_a_measure_given_to_the_it_section_is_its_task_and_shows_nothing_else(people):
-    """Row W11."""
     section, incident = DepartmentFactory(name="情報政策課"), known(title=MARK)
     clerk, typed = person(Role.IT, section), {"text": "送信を保留する設定にする。", "due_on": LATER}
     browser, own = approval.browser(clerk), edit_measures(incident, values={"text": MARK}, on=TODAY, actor=SYSTEM)

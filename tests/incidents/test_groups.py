@@ -58,7 +58,7 @@ def test_the_exemption_is_offered_until_everybody_is_told(office):
         assert ("通知しない場合" in [link.label for link in links]) == is_offered
 
 
-def test_d1_a_second_notice_to_the_same_persons_adds_nobody(office):
+def test_a_second_notice_to_the_same_persons_adds_nobody(office):
     incident = reported_to_the_commission(leak("120名分"))
     issued(complete(drafted(incident, NOTICE)), persons=60, records_telling=True)
     url = page("issue_statement", complete(drafted(incident, NOTICE)))
@@ -77,7 +77,7 @@ def test_d1_a_second_notice_to_the_same_persons_adds_nobody(office):
     assert numbers(incident) == (110, 0, 0, 10)
 
 
-def test_d2_persons_told_at_a_visit_are_told(office):
+def test_persons_told_at_a_visit_are_told(office):
     incident = known(cause="確認不足", **CLEAR | {"has_special_care": True})
     incident = reported_to_the_commission(answered(incident, KNOWN, rule43_1="yes"))
     url = listed(office, incident)["本人への通知"].links[0].url
@@ -91,7 +91,7 @@ def test_d2_persons_told_at_a_visit_are_told(office):
     assert close_incident(incident, on=TODAY, actor=SYSTEM).status == "closed"
 
 
-def test_d4_an_exemption_covers_its_number(office):
+def test_an_exemption_covers_its_number(office):
     incident = reported_to_the_commission(leak("120名分"))
     url, given = reverse("exempt_notice", args=[incident.pk]), {"exemption": "difficult", "measure": "公表"}
     given["due_on"] = str(TODAY)

@@ -49,7 +49,7 @@ def owed(incident):
     return [(one.label, one.words) for one in duties(incident).follow_ups]
 
 
-def test_e1_e2_the_outcome_is_reported_before_closing_when_no_head_is_left(office):
+def test_the_outcome_is_reported_before_closing_when_no_head_is_left(office):
     incident = without_a_head(after_its_prompt_report())
     steps = listed(office, incident)
     assert (steps["個人情報保護委員会への速報"].done, "個人情報保護委員会への確報" in steps) == (True, False)

@@ -125,7 +125,6 @@ def test_a_line_of_the_timeline_reaches_the_press_only_as_it_was_rewritten(peopl
 
 @pytest.mark.parametrize("order", [(LETTER, RELEASE), (RELEASE, LETTER)])
 def test_papers_that_were_approved_together_are_issued_as_approved(people, order):
-    """Row W8."""
     approval.choose()
     desk, incident = approval.office(), leak(cause="確認不足", secondary_damage="none", **WORDED)
     kinds = [(StatementKind.PROMPT, "act"), *((kind, "") for kind in order)]

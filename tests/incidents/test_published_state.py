@@ -62,7 +62,6 @@ def finished(incident):
 
 
 def test_a_new_count_waits_for_a_correction_which_the_old_text_cannot_pass(people, client):
-    """Row L20."""
     office, officer, incident = people[0], person(Role.OFFICE), published()
     issued(complete(drafted(incident, StatementKind.NOTICE, day=TODAY)), TODAY)
     issued(complete(drafted(incident, StatementKind.PRESS_RELEASE, day=TODAY)), TODAY)
@@ -131,7 +130,6 @@ def test_the_desk_offers_to_tell_the_persons_again_until_they_are_told(people):
 
 @pytest.mark.parametrize("way", ["at_once", "withheld"])
 def test_a_publication_is_owed_from_the_first_day_until_it_is_done_or_declined(people, way):
-    """Row W7."""
     office, officer = people[0], person(Role.OFFICE)
 
     def owed():

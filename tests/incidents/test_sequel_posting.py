@@ -1,4 +1,4 @@
-"""Row I6: a posted release is brought up to date by a 続報, and nobody else is owed the progress."""
+"""A posted release is brought up to date by a 続報, and nobody else is owed the progress."""
 
 import pytest
 from django.test import Client

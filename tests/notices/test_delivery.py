@@ -232,7 +232,6 @@ def test_a_server_without_the_starttls_that_is_asked_for_is_at_fault(server, mai
 
 @pytest.mark.both_engines
 def test_mails_outlast_an_expired_password_with_one_sign_in_an_hour(server, mailed, worker, state, settings):
-    """W3."""
     settings.EMAIL_HOST_USER = settings.EMAIL_HOST_PASSWORD = "mihon"
     server.replies["AUTH"], mails = (
         "535 5.7.8 Password expired",

@@ -115,7 +115,6 @@ def test_their_own_draft_goes_straight_to_its_registration_with_a_decision_on_pa
 
 @pytest.mark.parametrize(("draft", "name"), [(activity_draft, "activity"), (file_draft, "personal_file")])
 def test_a_day_before_the_typing_is_taken_and_marked_and_one_long_past_is_asked_about(client, officer, draft, name):
-    """W1."""
     seed_layouts(SYSTEM)
     version, today = draft(section("住民課")), timezone.localdate()
     url = client.post(reverse(f"submit_{name}", args=[version.pk])).headers["Location"]

@@ -69,7 +69,7 @@ def test_what_is_no_longer_said_finds_nothing(client, department):
     assert found(client, "相談") == []
 
 
-def test_c8_list_search_page_and_open_data_agree_on_every_day(client, department, monkeypatch):
+def test_list_search_page_and_open_data_agree_on_every_day(client, department, monkeypatch):
     start, change, end = (timezone.localdate() + timedelta(days=days) for days in (10, 20, 30))
     public_policy()
     only = register_activity(submitted_activity(department, name="単版の業務"), on=start, actor=SYSTEM)

@@ -27,7 +27,7 @@ def compared(page):
     return [words_of(cell) for cell in page.root.xpath("//table[contains(@class, 'diff')]//tbody/tr[1]/td")]
 
 
-def test_s1_a_change_cannot_undo_one_that_is_accepted_for_an_earlier_day(entry):
+def test_a_change_cannot_undo_one_that_is_accepted_for_an_earlier_day(entry):
     coming = entry.change_from_soon(items="氏名、所得", purpose="新しい目的")
     refused = save(entry, entry.clerk.open(entry.items_url), "氏名、口座番号")
     assert (refused.status, compared(refused)) == (422, ["氏名、所得", "氏名、口座番号"])
@@ -37,7 +37,7 @@ def test_s1_a_change_cannot_undo_one_that_is_accepted_for_an_earlier_day(entry):
     assert (draft.items, draft.purpose) == ("氏名、所得、口座番号", "新しい目的")
 
 
-def test_s2_a_cell_that_was_opened_before_a_correction_shows_both_texts(entry):
+def test_a_cell_that_was_opened_before_a_correction_shows_both_texts(entry):
     opened = entry.clerk.open(entry.items_url)
     why = {"reason": "記載漏れ", "actor": person(Role.OFFICE)}
     entry.correct(entry.version, values={"items": "氏名、所得"}, lock=entry.version.lock, **why)

@@ -135,7 +135,7 @@ def move_section(w, on=APRIL):
     return reorganize([w.department], [new], on=on, actor=SYSTEM, reason="組織改正のため")[0]
 
 
-def test_c9_the_counter_moves_in_one_task_and_one_step_and_a_persons_text_stays(ward):
+def test_the_counter_moves_in_one_task_and_one_step_and_a_persons_text_stays(ward):
     own = file_of(ward, "窓口簿", request_office=OWN)
     assert waiting() == {}
     move_counter()
@@ -152,7 +152,7 @@ def test_c9_the_counter_moves_in_one_task_and_one_step_and_a_persons_text_stays(
     assert Notice.objects.filter(user=ward.clerk).count() == told + 1
 
 
-def test_c7_a_section_moves_to_another_division_on_a_day_to_come(ward, travel):
+def test_a_section_moves_to_another_division_on_a_day_to_come(ward, travel):
     successor = move_section(ward)
     versions = ward.activity.activity.versions
     assert [versions.as_of(day).get().responsible for day in (TODAY, APRIL)] == ["区民部収納課長", "収納課長"]

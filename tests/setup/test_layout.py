@@ -1,6 +1,8 @@
 """One subject, one folder (docs/architecture.md), and the imports that go with it."""
 
 import ast
+import re
+import tomllib
 from functools import cache
 from graphlib import CycleError, TopologicalSorter
 
@@ -70,3 +72,31 @@ def test_the_project_uses_no_old_path():
         if path in old
     ]
     assert found == []
+
+
+def apps_looked_up(text):
+    """The apps whose models a source gets by a literal name, which import-linter cannot see."""
+    return set(re.findall(r"""get_(?:model|app_config)\(\s*["'](\w+)""", text))
+
+
+def apps_above(app):
+    """Those of the layers above, and those beside it in its own."""
+    contracts = tomllib.loads((settings.BASE_DIR / "pyproject.toml").read_text())["tool"]["importlinter"]["contracts"]
+    found = set()
+    for layer in contracts[0]["layers"]:
+        found |= set(layer.split(" | "))
+        if app in found:
+            return found - {app}
+    return set()
+
+
+def test_no_module_reaches_past_the_layers_by_a_models_name():
+    assert apps_looked_up('apps.get_model("councils", "Meeting")') & apps_above("incidents") == {"councils"}
+    found = {
+        name: above
+        for name, path in modules().items()
+        if ".migrations." not in name
+        and (named := apps_looked_up(path.read_text()))
+        and (above := named & apps_above(name.partition(".")[0]))
+    }
+    assert found == {}

@@ -31,7 +31,6 @@ def test_a_task_is_gone_once_its_owner_has_sent_what_its_button_leads_to(ward, a
 @pytest.mark.django_db
 @pytest.mark.parametrize("app", leaving.APPS)
 def test_no_typed_word_of_a_case_is_in_the_calendar_file_a_notice_or_a_file_name(ward, app):
-    """W2."""
     cases = [case for case in CASES if case.source.startswith(f"{app}.")]
     if faults := faults_of(cases, ward, check=leaving.leaks):
         pytest.fail("\n".join(faults), pytrace=False)

@@ -125,7 +125,7 @@ def open_by_module(sources: Iterable[TaskSource]) -> dict[str, list[TaskSource]]
     by_module: dict[str, list[TaskSource]] = defaultdict(list)
     for source in sources:
         if source not in probes or probes[source] in found:
-            by_module[source.kept_with or type(source).__module__].append(source)
+            by_module[source.memo_group].append(source)
     return by_module
 
 
@@ -173,7 +173,7 @@ def _count(sources: list[TaskSource], own: Callable[[TaskSource], QuerySet]) -> 
 
 def _computed(source: TaskSource, rows: QuerySet, ahead: bool) -> Found:
     read = partial(_kept, source, "items", lambda: source.read(_with_arrival(source, rows)))
-    # Sources of one memo share them. They are of one module, so the first has told the home's memo what was read.
+    # Sources of one memo share them. They are of one group, so the first has told the home's memo what was read.
     items = source.shared(f"items of {source.memo}", read) if source.memo else read()
     if not (ahead and source.calendar):
         items = [item for item in items if source.is_pressing(item)]

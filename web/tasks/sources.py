@@ -152,13 +152,18 @@ class TaskSource:
     # Keep what is read in `history.memo` under this name, for all who have the same roles and departments.
     # Only where the bench shows that the home needs it.
     memo = ""
-    kept_with = ""  # the home keeps it with the sources of this name or module, if not with its own module's
+    kept_with = ""  # the home keeps it with the sources of this name or app, if not with its own app's
     is_standing_in = False  # of the copy that words the tasks of a 課 without an account (`web.tasks.unattended`)
 
     def __init__(self, user: User, day: date, shared: dict[Any, Any], **options: Any) -> None:
         self.user, self.day, self._shared, self.options = user, day, shared, options
         self.key = cast(Hashable, (type(self), *options.values()))  # several sources may have one code
         vars(self).update(options)
+
+    @property
+    def memo_group(self) -> str:
+        """The name of the sources that the home keeps, and reads again, together."""
+        return self.kept_with or type(self).__module__.partition(".")[0]
 
     def rows(self) -> QuerySet:
         """What is open on the day. Filters only: all sources' rows are asked for in one query."""

@@ -1,4 +1,4 @@
-"""Whoever may not open a filing reads what was accepted, and nothing that was said on the way (S3)."""
+"""Whoever may not open a filing reads what was accepted, and nothing that was said on the way."""
 
 from datetime import date
 from types import SimpleNamespace

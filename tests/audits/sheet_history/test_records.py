@@ -271,7 +271,7 @@ def test_a_draft_is_not_on_the_sheet_in_force_and_is_hidden_from_other_departmen
 
 
 @pytest.mark.both_engines
-def test_h8_a_number_typed_in_may_is_not_part_of_januarys_renewal(ward, travel):
+def test_a_number_typed_in_may_is_not_part_of_januarys_renewal(ward, travel):
     travel(date(2027, 1, 12))
     last = date(2027, 3, 31)
     filled = {"work": "封入", "items": "氏名", "protection": "特記事項", "responsible": "収納課長"}

@@ -1,0 +1,100 @@
+"""The tasks of answering a 要対応事項 and of reporting the answer."""
+
+from typing import TYPE_CHECKING, TypedDict
+
+from django.db.models import Exists, OuterRef, Q, QuerySet
+from django.urls import reverse_lazy
+
+from councils.agenda import matters
+from councils.meetings import deadlines
+from councils.meetings.tasks import Secretariats
+from councils.models import (
+    FollowUp,
+    FollowUpStatus,
+    Meeting,
+)
+from organization.charge_holders import SECTION_STAFF
+from organization.models import Role
+from web.tasks import Calendar, Task, TaskSource, register
+
+if TYPE_CHECKING:
+    from django_stubs_ext import WithAnnotations
+
+
+class _LaterMeeting(TypedDict):
+    has_meeting: bool
+    is_listed: bool
+
+
+@register
+class FollowUps(TaskSource):
+    """What names no department is the secretariat's to answer."""
+
+    code, title, order = "follow_ups", "審議会の要対応事項", 53
+    verb, button, form = "審議会の要対応事項に回答する", "回答", "answer_followup"
+    actions, roles, counted_in = ("answer_followup",), [*SECTION_STAFF, Role.SECRETARIAT], "followup_list"
+    name, due, related = "{row.task}", "due_on", ["department__parent"]
+    list_url = reverse_lazy("followup_list")
+    calendar = Calendar("follow_ups", "要対応事項", 60, actions=("view_followup",))
+    queryset = FollowUp.objects.filter(status=FollowUpStatus.OPEN)
+    staff_roles = [Role.CLERK, Role.SECRETARIAT]
+
+    def own_rows(self) -> QuerySet:
+        own = FollowUp.owned_by(self.user.department_ids_today)
+        return super().own_rows().filter(own | Q(department=None) if Role.SECRETARIAT in self.user.roles_today else own)
+
+
+@register
+class WatchedFollowUps(TaskSource):
+    code, title, order = "watched_follow_ups", "所管課の回答待ちの要対応事項", 54
+    late_verb = "要対応事項の回答を督促する"
+    late_button = "状況を確認"
+    actions, roles, counted_in = ("edit_followup",), [Role.SECRETARIAT], None
+    name = "{row.task}"
+    detail = "{row.department.name}"
+    due = "due_on"
+    related = ["department"]
+    queryset = FollowUp.objects.filter(status=FollowUpStatus.OPEN, department__isnull=False)
+
+    def own_rows(self) -> QuerySet:
+        return super().own_rows().exclude(FollowUp.owned_by(self.user.department_ids_today))
+
+
+@register
+class FollowUpsToReport(Secretariats):
+    """They wait until there is a later meeting, at which the council can be told."""
+
+    code, title, order = "follow_ups_to_report", "審議会に未報告の要対応事項", 55
+    verb, button, form = "回答を審議会に報告する", "報告", "report_followup"
+    actions, counted_in = ("report_followup",), "followup_list"
+    name = "{row.task}"
+    queryset = FollowUp.objects.filter(status=FollowUpStatus.ANSWERED)
+    arose = "answered_on"
+    related = ["meeting"]
+
+    def read(self, rows: QuerySet) -> QuerySet:
+        later = Meeting.objects.standing().filter(
+            body=OuterRef("meeting__body"),
+            held_on__gt=OuterRef("meeting__held_on"),
+            held_on__gte=OuterRef("answered_on"),
+        )
+        listed = matters.open_items(matters.Answer.code, OuterRef("pk"))
+        return super().read(rows.annotate(has_meeting=Exists(later), is_listed=Exists(listed)))
+
+    def task(self, row: "WithAnnotations[FollowUp, _LaterMeeting]") -> Task:
+        if not row.has_meeting or row.answered_on is None:
+            return self.line(row, detail="つぎの会議を待っています。", is_awaited=True)
+        if row.is_listed:
+            return self.line(row, detail="会議の次第にあります。", is_awaited=True)
+        meetings = [
+            meeting
+            for meeting in self.meetings_ahead()
+            if meeting.body_id == row.meeting.body_id
+            and meeting.held_on > row.meeting.held_on
+            and meeting.held_on >= row.answered_on
+        ]
+        if not meetings:
+            return self.line(row)  # the later meeting is over, so only the report can be entered
+        task = self.line(row, verb="回答を会議の次第に追加する", button="追加")
+        deadline = deadlines.agenda_deadline(meetings, row.answered_on)
+        return self.due_with_papers(task, deadline, matters.Answer(row).key)

@@ -1,0 +1,203 @@
+"""The tasks of preparing, holding and correcting a meeting, and the base of the secretariat's tasks."""
+
+from collections.abc import Collection, Iterator, Sequence
+from dataclasses import replace
+from datetime import date, datetime, timedelta
+from typing import TYPE_CHECKING, TypedDict
+
+from django.db.models import Count, Exists, F, OuterRef, Q, QuerySet, Subquery
+from django.db.models.functions import Coalesce
+from django.urls import reverse
+
+from common.countdown import Countdown
+from councils.agenda.changes import agenda_changes
+from councils.letters import queries as letters
+from councils.meetings import deadlines
+from councils.meetings.deadlines import AgendaDeadline
+from councils.meetings.discrepancies import discrepancies
+from councils.meetings.notices import agenda_difference
+from councils.meetings.services.convening import PAPER_KIND as NOTICE_KIND
+from councils.models import (
+    Attendance,
+    BlockKind,
+    CouncilLetter,
+    Distribution,
+    Meeting,
+    MeetingStatus,
+    Outcome,
+)
+from councils.papers import readiness
+from councils.papers.counts import items_without_paper
+from councils.papers.packet_contents import OUTDATED, is_outdated
+from dispatches.models import Dispatch
+from dispatches.models import Status as DispatchStatus
+from history.models import TrackedModel
+from organization.models import Assignment, Role
+from organization.models.users import in_service
+from web.tasks import Calendar, Due, Task, TaskSource, register
+from web.tasks.arrivals import last_of, last_written, local_day
+
+if TYPE_CHECKING:
+    from django_stubs_ext import WithAnnotations
+
+_PREPARATION = timedelta(days=14)  # of a meeting without a 資料の期限
+
+
+class _Preparation(TypedDict):
+    reply_by: date | None
+    changed_at: datetime
+    has_packet: bool
+    packet_sent_on: date | None
+    asked: int
+    told: int
+    bare: int
+
+
+def keepers(day: date, roles: Sequence[Role] = (Role.SECRETARIAT,)) -> QuerySet:
+    return Assignment.objects.as_of(day).filter(in_service("user__"), role__in=roles)
+
+
+class Secretariats(TaskSource):
+    """The office only helps out, but has these while the secretariat has no account."""
+
+    roles: Collection[str] = [Role.SECRETARIAT, Role.OFFICE]
+
+    def own_rows(self) -> QuerySet:
+        rows = super().own_rows()
+        return rows if Role.SECRETARIAT in self.user.roles_today else rows.filter(~Exists(self.staff()))
+
+    def staff(self) -> QuerySet:
+        """The assignments of those who could take a row's next step."""
+        return keepers(self.day)
+
+    def meetings_ahead(self) -> list[Meeting]:
+        return self.shared("councils.meetings_ahead", lambda: list(deadlines.meetings_ahead()))
+
+    def due_with_papers(self, task: Task, deadline: AgendaDeadline | None, key: str) -> Task:
+        """Lead the task of a waiting matter to its meeting, and make it due on that meeting's 資料の期限."""
+        if deadline is None:
+            return task
+        task = replace(task, step_url=deadline.url(key))
+        if deadline.day is None:
+            return task
+        detail = f"{task.detail}　{deadline.meeting}の資料の期限".strip()
+        return replace(task, detail=detail, day=deadline.day, countdown=Countdown.to(deadline.day, self.day))
+
+
+@register
+class MeetingsAhead(Secretariats):
+    """Also those that should have been opened, closed or cancelled."""
+
+    code, title, order = "meetings", "開催予定の会議", 50
+    verb, button = "会議を準備する", "準備"
+    actions, counted_in = ("arrange_agenda",), "meeting_list"
+    due = "held_on"
+    calendar = Calendar("meetings", "会議", 40, actions=("view_meeting",))
+    related = ["body", "convocation"]
+    queryset = Meeting.objects.filter(status__in=[MeetingStatus.PREPARING, MeetingStatus.CONVENED, MeetingStatus.OPEN])
+    has_further_steps = True
+
+    def read(self, rows: QuerySet) -> QuerySet:
+        kept, is_asked = Q(items__is_removed=False), Q(items__block__kind=BlockKind.CONSULTATION)
+        packets = Distribution.objects.filter(meeting=OuterRef("pk"), paper=None)
+        counted = rows.annotate(
+            reply_by=F("convocation__reply_by"),
+            changed_at=last_written(Meeting),
+            has_packet=Exists(packets),
+            packet_sent_on=Subquery(packets.values("distributed_on")[:1]),
+            asked=Count("items", filter=kept & is_asked),
+            told=Count("items", filter=kept & ~is_asked),
+            bare=items_without_paper(),
+        )
+        return super().read(counted)
+
+    def task(self, row: "WithAnnotations[Meeting, _Preparation]") -> Task:
+        missing = f"　資料のない議題 {row.bare}件" if row.bare else ""
+        late = "　開催日を過ぎています" if row.held_on < self.day else ""
+        detail = f"諮問 {row.asked}件　報告 {row.told}件{missing}{late}"
+        is_due = row.status == MeetingStatus.OPEN or row.held_on <= self.day
+        step = {}
+        if is_due:
+            step = {"verb": "会議の結果を記録する", "button": "記録", "step_url": reverse("run_meeting", args=[row.pk])}
+            if row.held_on == self.day and row.status != MeetingStatus.OPEN and not row.is_written:
+                step |= {"verb": "会議を開会する", "button": "開会"}
+        elif reissue := self._reissue_task(row):
+            return reissue
+        elif row.has_packet and is_outdated(row.distributions.filter(paper=None)[0]):
+            detail, step = OUTDATED, {"verb": "資料一式を再作成する", "button": "再作成"}
+        elif row.has_packet and row.packet_sent_on is None:
+            step = {"verb": "資料一式を送付する", "button": "送付"}
+        elif row.has_packet and self._has_sent_all(row):
+            task = self.line(row, verb="会議の開催を待つ", detail=detail, is_awaited=True)
+            return replace(task, countdown=Countdown((row.held_on - self.day).days))
+        begins_on = self.day if step else row.papers_due_on or row.held_on - _PREPARATION
+        # A meeting is held on its day, also on a closed one.
+        countdown = Countdown((row.held_on - self.day).days)
+        return self.line(row, detail=detail, countdown=countdown, begins_on=begins_on, **step)
+
+    def _reissue_task(self, row: "WithAnnotations[Meeting, _Preparation]") -> Task | None:
+        """Owed at once, since the members still go by the old notice. From the 決裁依頼 on, its dispatch has it."""
+        moved = next(readiness.moved_since(row), None)
+        if moved is None or Dispatch.objects.of(NOTICE_KIND, row.pk).submitted().exists():
+            return None
+        task = self.line(row, verb="開催通知を再発出する", button="再発出", detail=moved.words, countdown=None)
+        return replace(task, target=local_day(row.changed_at))
+
+    def _has_sent_all(self, meeting: Meeting) -> bool:
+        if not Dispatch.objects.of(NOTICE_KIND, meeting.pk).filter(status=DispatchStatus.SENT).exists():
+            return False
+        items = meeting.items.filter(is_removed=False, block__kind=BlockKind.CONSULTATION)
+        unwritten = items.exclude(consultation__in=CouncilLetter.objects.in_force().values("consultation"))
+        if any(
+            item.consultation is None or letters.has_letters(item) for item in unwritten.select_related("consultation")
+        ):
+            return False
+        return not agenda_difference(meeting) and not agenda_changes(meeting)
+
+    def cancelled_items(self) -> QuerySet:
+        cancelled = Meeting.objects.filter(status=MeetingStatus.CANCELLED, held_on__gte=self.day)
+        return self.read(self.permitted(cancelled, ("view_meeting",)))
+
+    def dates(self, row: "WithAnnotations[Meeting, _Preparation]") -> Iterator[Due]:
+        """Never late here: whether papers or answers are still missing, the meeting's own page says."""
+        yield from self.entry(row, is_event=True, starts_at=row.starts_at, ends_at=row.ends_at, place=row.place)
+        days = {
+            "資料の提出期限": row.papers_due_on,
+            "出欠の回答期限": row.reply_by,
+            "書面の回答期限": row.replies_due_on,
+        }
+        for words, day in days.items():
+            yield from self.entry(row, day=day, title=f"{words}：{row}", is_event=True, part=words)
+
+
+@register
+class MeetingsToCorrect(TaskSource):
+    """Closed meetings whose outcomes or attendance were changed, until results, quorum and minutes fit again."""
+
+    code, title, order = "meetings_to_correct", "訂正が必要な会議の記録", 49
+    verb = "会議の記録を訂正する"
+    button = "記録を訂正"
+    assumed_days = 7
+    actions, counted_in = ("undo_outcome",), "meeting_list"
+    is_computed = True
+
+    def rows(self) -> QuerySet:
+        undone = Outcome.history.filter(is_undone=True).order_by().values("item__meeting")
+        closed = Meeting.history.filter(
+            id=OuterRef("meeting"),
+            action__in=["close_meeting", "abandon_meeting"],
+            history_date__lt=OuterRef("history_date"),
+        )
+        mended = Attendance.history.filter(Exists(closed)).order_by().values("meeting")
+        return Meeting.objects.filter(Q(pk__in=undone) | Q(pk__in=mended), status=MeetingStatus.CLOSED)
+
+    def read(self, rows: QuerySet) -> list[Meeting]:
+        return [meeting for meeting in rows.select_related("body") if discrepancies(meeting)]
+
+    def task(self, row: Meeting) -> Task:
+        return self.line(row, detail="".join(discrepancies(row)))
+
+    def arrival(self, model: type[TrackedModel]) -> Coalesce:
+        undone = Outcome.history.filter(is_undone=True, item__meeting=OuterRef("pk"))
+        mended = Attendance.history.filter(meeting=OuterRef("pk"))
+        return Coalesce(last_of(undone), last_of(mended))

@@ -1,0 +1,147 @@
+"""The tasks of the yearly renewal and of inspecting contractors."""
+
+from collections.abc import Iterator
+from dataclasses import dataclass, replace
+from datetime import date, timedelta
+
+from django.db.models import QuerySet
+from django.urls import reverse_lazy
+
+from common import fiscal_year
+from common.wareki import format_date
+from organization.models import Department
+from organization.models.departments import heir_for
+from records import models
+from records.contracts import yearly_contracts
+from records.contracts.inspections import Inspection, next_inspections
+from records.models.renewals import BatchStatus, RenewalChoice, table_url
+from records.sheets.kinds import OUTSOURCING
+from web.tasks import Calendar, Due, Priority, Task, TaskSource, register
+from web.tasks.arrivals import last_written
+from web.tasks.keys import case_key, case_key_of
+from web.tasks.sources import MONTH
+
+
+@dataclass(frozen=True)
+class DueContracts:
+    """Those of one department, the earliest first, and the batch in which it marks them."""
+
+    department: Department
+    contracts: list[yearly_contracts.Contract]
+    batch: models.RenewalBatch | None
+
+    @property
+    def last_day(self) -> date:
+        return self.contracts[0].last_day
+
+    def get_absolute_url(self) -> str:
+        return table_url(self.department)
+
+
+def _not_with_the_head(due: DueContracts) -> DueContracts:
+    if due.batch is None or due.batch.status == BatchStatus.DRAFT:
+        return due
+    chosen = set(due.batch.lines.exclude(choice=RenewalChoice.NONE).values_list("record", flat=True))
+    return replace(due, contracts=[contract for contract in due.contracts if contract.record.pk not in chosen])
+
+
+@register
+class ContractsToRenew(TaskSource):
+    """One task for each department, however many contracts it has."""
+
+    code, title, order = "renewals", "期間が満了する契約", 149
+    verb, button = "契約の更新を入力する", "入力"
+    actions, counted_in = ("renew_contracts",), "outsourcing_list"
+    name, due = "年度更新（{row.department.name}）", "last_day"
+    is_computed, calendar = True, Calendar("renewals", "契約の年度更新", 139)
+
+    def rows(self) -> QuerySet:
+        return yearly_contracts.candidates(self.day)
+
+    def read(self, rows: QuerySet) -> list[DueContracts]:
+        heirs: dict[Department, Department] = {}
+        found: dict[Department, list[yearly_contracts.Contract]] = {}
+        for contract in yearly_contracts.due(rows.defer("purpose", *OUTSOURCING.long_texts), self.day):
+            if (owner := contract.record.owner) not in heirs:
+                heirs[owner] = heir_for(self.user, owner, self.day)
+            found.setdefault(heirs[owner], []).append(contract)
+        items = [DueContracts(one, its, yearly_contracts.open_batch(one, self.day)) for one, its in found.items()]
+        return [item for item in map(_not_with_the_head, items) if item.contracts]
+
+    def task(self, row: DueContracts) -> Task:
+        state = row.batch.shown_state if row.batch else ("waiting", "未入力")
+        earliest = "最も早いものは" if row.contracts[-1].last_day != row.last_day else ""
+        detail = f"外部委託{len(row.contracts)}件　{earliest}{format_date(row.last_day)}まで"
+        key = f"{self.code}:{row.department.pk}:{fiscal_year.of(row.last_day)}"
+        task = self.line(row, detail=detail, state=state, key=key)
+        if row.batch is None:
+            return task
+        task = replace(task, case=case_key_of(row.batch), concerns_head=row.batch.written_by_id == self.user.pk)
+        if row.batch.status == BatchStatus.DRAFT:
+            return task
+        detail += "　承認依頼に含まれていません。依頼中の年度更新の承認、差戻しまたは取下げの後に入力できます。"
+        return replace(task, detail=detail, state=("waiting", "未入力"), button="確認")
+
+
+@register
+class EmptyRenewals(TaskSource):
+    """Its contracts have since been changed or ended in another way, so `ContractsToRenew` no longer leads to it."""
+
+    code, title, order = "empty_renewals", "対象の契約がない年度更新", 149
+    priority = Priority.HOUSEKEEPING
+    verb, button, form = "年度更新を取り下げる", "取下げ", "withdraw_renewal"
+    actions, counted_in = ("withdraw_renewal",), "outsourcing_list"
+    detail, related = "更新する契約が残っていません。", ["department__parent"]
+    is_computed, announces_arrival = True, False
+    queryset = models.RenewalBatch.objects.filter(status=BatchStatus.DRAFT)
+    arose = last_written(models.RenewalBatch)
+
+    def read(self, rows: QuerySet) -> list[models.RenewalBatch]:
+        return [one for one in super().read(rows) if not yearly_contracts.contracts_of(one.department, self.day)]
+
+
+@register
+class RenewalsToApprove(TaskSource):
+    code, title, order = "renewals_to_approve", "承認待ちの年度更新", 64
+    priority = Priority.REVIEW
+    verb = "年度更新を承認する"
+    button = "承認"
+    assumed_days = 3
+    actions, counted_in = ("approve_renewal",), "outsourcing_list"
+    detail, related, can_return = "{row.department.full_name}", ["department__parent"], True
+    queryset = models.RenewalBatch.objects.filter(status=BatchStatus.AWAITING_HEAD)
+
+
+@register
+class Inspections(TaskSource):
+    """In the calendar from the start, and a task from a month before its day."""
+
+    code = "inspections"
+    title = "実地検査が必要な外部委託"
+    order = 120
+    verb = "委託先を検査する"
+    button = "検査を記録"
+    actions = ("add_supervision",)
+    counted_in, list_url = "inspection_list", reverse_lazy("inspection_list")
+    name, detail, calendar_name = "{row.title}", "{row.department}　{row.partner}", "実地検査：{name}（{row.partner}）"
+    due = "due_on"
+    calendar = Calendar("inspections", "委託先の実地検査", 130)
+    is_computed, memo = True, code
+    kept_with = code  # only a write to an outsourcing renews it
+    queryset = models.OutsourcingVersion.objects.all()
+
+    def read(self, rows: QuerySet) -> list[Inspection]:
+        return next_inspections(rows, self.day)
+
+    def is_pressing(self, item: Inspection) -> bool:
+        return item.due_on <= min(self.day + timedelta(days=MONTH), item.company_until)
+
+    def url_of(self, row: Inspection) -> str:
+        return row.url
+
+    def task(self, row: Inspection) -> Task:
+        state = ("waiting", "期限超過") if row.due_on < self.day else ("waiting", "期限間近")
+        return self.line(row, state=state, step_url=row.add_url, case=case_key(models.OutsourcingVersion, row.record))
+
+    def dates(self, row: Inspection) -> Iterator[Due]:
+        return self.entry(row, departments=[row.department], identity=f"outsourcing {row.outsourcing}")

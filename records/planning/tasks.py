@@ -1,0 +1,57 @@
+"""The tasks of a 記録票 whose 業務 is not yet registered or numbered."""
+
+from django.db.models import QuerySet
+
+from organization import modules
+from organization.models import Role
+from records.models import Proposal
+from records.planning.registrations import awaits_department, awaits_office, unnumbered_activities
+from records.proposals.tasks import Proposals
+from registry.models import ActivityVersion
+from registry.tasks import Activities
+from web.tasks import Priority, Task, register
+from web.tasks.sources import RETURNED_FIRST
+
+
+@register
+class UnregisteredProposals(Proposals):
+    code, title, order = "unregistered", "業務登録が必要な案件", 67
+    verb, button, form = "業務を登録する", "起案", "start_registration"
+    actions, roles, ordering = ("start_registration",), [Role.CLERK], RETURNED_FIRST
+
+    def rows(self) -> QuerySet:
+        return Proposal.objects.filter(awaits_department(self.day), ~awaits_office(self.day))
+
+    def task(self, row: Proposal) -> Task:
+        if "file" in row.further_procedures and modules.is_on("files"):
+            return self.line(row, detail=f"{row.owner.full_name}　個人情報ファイルも、業務と併せて登録します。")
+        return self.line(row)
+
+
+@register
+class SheetsToLink(Proposals):
+    """A sheet that has taken effect gets its 業務登録番号 only by the office's 正誤."""
+
+    code, title, order = "sheets_to_link", "業務登録番号のない記録票", 68
+    priority = Priority.HOUSEKEEPING
+    verb = "記録票を業務登録に関連付ける"
+    button = "関連付け"
+    assumed_days = 14
+    actions, roles = ("link_activity",), [Role.OFFICE]
+
+    def rows(self) -> QuerySet:
+        return Proposal.objects.filter(awaits_office(self.day))
+
+
+@register
+class ActivitiesToNumber(Activities):
+    code, title, order = "activities_to_number", "業務登録番号のない業務", 69
+    priority = Priority.HOUSEKEEPING
+    verb, button, form = "業務登録番号を付ける", "入力", "number_activity"
+    actions, memo = ("number_activity",), code
+
+    def rows(self) -> QuerySet:
+        return unnumbered_activities(self.day)
+
+    def task(self, row: ActivityVersion) -> Task:
+        return self.line(row, detail=row.department.full_name)

@@ -72,7 +72,7 @@ def is_typed(field: BoundField) -> bool:
     """Return whether it was sent with a text, which has kept its follow-up in view."""
     if isinstance(field.field, RowsFormField):
         return any(row.get(column.name) for row in field.data for column in field.field.columns if not column.choices)
-    return isinstance(field.field.widget, _TYPED_INTO) and bool(field.data)
+    return isinstance(field.field.widget, _TYPED_INTO) and bool(str(field.data or "").strip())
 
 
 def drop_answers(form: forms.BaseForm, fields: Iterable[BoundField]) -> None:

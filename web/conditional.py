@@ -39,7 +39,9 @@ class Group:
 
 
 class ConditionalForm(CaseForm):
-    """A group with an error or a typed text is always shown. The choices of a group that was hidden are dropped.
+    """A group with an error or a typed text is always shown.
+
+    Where no choice asks for a group, its choices are dropped, and a text that is left in it is refused.
 
     GROUPS       the key, the heading and the fields of each group
     GROUP_HINTS  by key, a sentence that the group shows; such a group needs no field
@@ -68,12 +70,26 @@ class ConditionalForm(CaseForm):
         widget.asks = asks
 
     def full_clean(self) -> None:
-        if self.is_bound:
-            for number, (key, _, names) in enumerate(self.GROUPS, start=1):
+        left_over = []
+        for number, (key, _, names) in enumerate(self.GROUPS, start=1):
+            if self._marker(key) in self.data and not self._is_asked(number):
                 fields = self._fields_of_group(names)
-                if self._marker(key) in self.data and not self._is_asked(number) and not any(map(is_typed, fields)):
+                if typed := list(filter(is_typed, fields)):
+                    left_over += [(number, field) for field in typed]
+                else:
                     drop_answers(self, fields)
         super().full_clean()
+        for number, field in left_over:
+            self._refuse_left_over(number, field)
+
+    def _refuse_left_over(self, number: int, field: BoundField) -> None:
+        """A text that was stored with the same choices may stay, since an earlier release asked for it."""
+        questions = self._questions_of(number)
+        names = {field.name, *(question.name for question in questions)}
+        if questions and not names.isdisjoint(self.changed_data):
+            self.errors.pop(field.name, None)
+            words = f"「{questions[0].label}」で選択した内容には使わない欄です。空欄にするか、選択を見直してください。"
+            self.add_error(field.name, words)
 
     def _marker(self, key: str) -> str:
         return self.add_prefix(f"{key}-group")
@@ -81,8 +97,12 @@ class ConditionalForm(CaseForm):
     def _fields_of_group(self, names: Iterable[str]) -> list[BoundField]:
         return [self[name] for name in names if name in self.fields and not self[name].is_hidden]
 
+    def _questions_of(self, number: int) -> list[BoundField]:
+        asking = (field for field in self if isinstance(field.field.widget, AskingWidget))
+        return [field for field in asking if str(number) in " ".join(field.field.widget.asks.values()).split()]
+
     def _is_asked(self, number: int) -> bool:
-        questions = (field for field in self if isinstance(field.field.widget, AskingWidget))
+        questions = self._questions_of(number)
         return any(str(number) in field.field.widget.asks.get(str(field.data), "").split() for field in questions)
 
     def is_folded(self, key: str) -> bool:

@@ -79,7 +79,7 @@ class DecisionForm(NumberForm, DecideRequestForm):
         kind.choices = [one for one in outcomes_of(case).items() if one[0] not in DECIDED_APART]
         kind.widget.barred -= {OutcomeKind.PARTIAL}  # type: ignore[attr-defined]  # its parts are typed on this page
         self.reveal("kind", "phrase", outcomes_of(case).keys() - SHOWING - _WITHOUT_GROUNDS)
-        self.optional_notes["reason"] = "開示しないときは必須"
+        self.optional_notes["reason"] = "不開示のときは必須"
         self.fields["reason"].help_text = "この請求の具体的な事実を入力します。通知書に記載されます。"
         unasked = ("transferred_to", "conferred_on", *(() if asks_day else ("decided_on",)))
         self.fields = {name: one for name, one in self.fields.items() if name not in unasked}

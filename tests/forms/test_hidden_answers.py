@@ -1,4 +1,4 @@
-"""A choice that the page has hidden again is neither checked, stored nor printed."""
+"""An answer that its question no longer asks for is not stored: a hidden choice is dropped, and a text refused."""
 
 import pytest
 from django.urls import reverse
@@ -18,6 +18,7 @@ from tests.writes import rolled_back
 from web.conditional import ConditionalForm
 
 pytestmark = pytest.mark.django_db
+UNASKED = "で選択した内容には使わない欄です"
 WORDS = "正当な利益を害するおそれ"
 # The conditional forms with groups that the walk does not meet, with the reason.
 NOT_WALKED = {
@@ -98,10 +99,32 @@ def test_a_full_disclosure_is_issued_without_the_ground_that_was_chosen_for_a_re
             assert desk.case.outcomes.get().opened("reason") == ""
 
 
-def test_a_choice_counts_beside_a_typed_text_and_in_a_released_post(desk):
+def test_no_conditional_form_takes_a_text_that_its_choices_do_not_ask_for(desk):
+    faults = []
+    for served in conditional_pages(desk):
+        for group in served.form.xpath(".//*[starts-with(@id, 'asked-')]"):
+            hiding = hiding_answers(served, group)
+            for name in {one.get("name") for one in group.xpath(".//input | .//textarea") if hiding and is_text(one)}:
+                with rolled_back(name):
+                    response = served.send(hiding | {name: "1"})
+                if UNASKED not in response.text:
+                    faults.append(name)
+    assert faults == []
+
+
+def test_the_reason_of_a_saved_refusal_does_not_pass_to_a_disclosure(desk):
+    reason = "記録の全体が手法に関わるため。"
+    refusal = {"kind": "refused", "phrase": desk.phrase.pk, "reason": reason}
+    assert press(desk.clerk, desk.case, **refusal).status_code == 303
+    response = press(desk.clerk, desk.case, **SUBMIT | BLANKS | {"kind": "full"})
+    assert (response.status_code, UNASKED in response.text, reason in response.text) == (422, True, True)
+    assert press(desk.clerk, desk.case, **SUBMIT | BLANKS | {"kind": "full", "reason": ""}).status_code == 303
+
+
+def test_a_released_post_keeps_its_choice_and_its_text(desk):
     served = form_at(Visitor(desk.people.clerk), reverse("decide_request", args=[desk.case.pk]))
-    chosen = {"kind": "full", "is_as_wished": "yes", "phrase": desk.phrase.pk}
-    for typed, without in ((chosen | {"reason": "見本の事情"}, ()), (chosen, ("-group",))):
-        with rolled_back(typed):
-            assert served.send(typed, without=without).status_code == 303
-            assert WORDS in desk.case.outcomes.get().opened("reason")
+    typed = {"kind": "full", "is_as_wished": "yes", "phrase": desk.phrase.pk, "reason": "見本の事情"}
+    assert served.send(typed, without=("-group",)).status_code == 303
+    reason = desk.case.outcomes.get().opened("reason")
+    assert WORDS in reason
+    assert "見本の事情" in reason

@@ -50,6 +50,11 @@ def is_accessory(code: str) -> bool:
     return code in _ACCESSORIES or (code in _ACTIONS and _ACTIONS[code].effect is Effect.LOOK)
 
 
+def only_saves(code: str) -> bool:
+    """Return whether it is the saving of a form, and no step. The trail may hold an action that is gone."""
+    return code in _ACTIONS and _ACTIONS[code].effect is Effect.SAVE
+
+
 def effect(code: str) -> Effect:
     """As it was registered."""
     return _ACTIONS[code].effect

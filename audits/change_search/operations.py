@@ -22,6 +22,7 @@ _PROPOSAL = Proposal._meta.label_lower
 _CONTRACT = OutsourcingVersion._meta.label_lower
 _SHEETS = {kind.model._meta.label_lower: kind.label for kind in KINDS.values()}
 _VERSIONS = {*_SHEETS, ActivityVersion._meta.label_lower, PersonalFileVersion._meta.label_lower}
+_APPROVAL_STEPS = ("submit_dispatch", "approve_dispatch")
 _SHOWN = 2
 _RETURN_REASON = "差戻しの理由"
 _STRUCK_OUT = ("取消し", "はい")
@@ -42,7 +43,9 @@ class _Record:
 
     @property
     def main(self) -> IndexedChange:
-        return next((row for row in self.rows if not actions.is_accessory(row.action)), self.first)
+        """A step often saves its form first."""
+        own = [row for row in self.rows if not actions.is_accessory(row.action)] or self.rows
+        return next((row for row in own if not actions.only_saves(row.action)), own[0])
 
     @cached_property
     def changes(self) -> list[FieldChange]:
@@ -107,6 +110,12 @@ class Operation:
         owners = registers.owners_of(part.first.register)
         wholes = [record for record in self._records if record.first.register in owners]
         return wholes[0] if len(wholes) == 1 else part
+
+    @property
+    def act(self) -> IndexedChange:
+        """The row whose action names it. A 決裁依頼 or a 決裁 also writes what it is about."""
+        rows = (row for record in self._records for row in record.rows)
+        return next((row for row in rows if row.action in _APPROVAL_STEPS), self.lead)
 
     def prefer(self, words: Sequence[str]) -> None:
         """Show first the changes with one of the words, unless it is by its title that the word found it."""

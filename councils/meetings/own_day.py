@@ -18,7 +18,8 @@ OVER = (MeetingStatus.CLOSED, MeetingStatus.CANCELLED)
 def ended_at(meeting: Meeting) -> datetime | None:
     """Return the moment whose facts its papers show, or None while it is under way.
 
-    Neither a closing that was entered days later nor a reopening moves that moment, unless something was added.
+    That is its opening, before its results reach the sheets. Neither a record that was entered days later nor a
+    reopening moves that moment, unless something was added.
     """
     if meeting.status not in OVER:
         return None
@@ -32,7 +33,8 @@ def ended_at(meeting: Meeting) -> datetime | None:
         for entries in additions
         for entry in entries.order_by().annotate(added_at=Min("history_date"))
     )
-    endings = Meeting.history.filter(id=meeting.pk, status=meeting.status, history_date__gte=complete_at)
+    states = [MeetingStatus.OPEN, meeting.status]
+    endings = Meeting.history.filter(id=meeting.pk, status__in=states, history_date__gte=complete_at)
     first_ending = endings.filter(held_on=meeting.held_on).order_by("history_id").first()
     entered_at: datetime = first_ending.history_date if first_ending else complete_at
     midnight = timezone.make_aware(datetime.combine(meeting.held_on, time.max))

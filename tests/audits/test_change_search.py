@@ -9,6 +9,7 @@ from lxml import html
 
 from audits.change_search import paging
 from audits.change_search.field_changes import net_changes
+from audits.change_search.operations import Operation
 from audits.models import IndexedChange, TrainingKind
 from audits.services.trail_checks import check_trail
 from audits.sheet_history.action_kinds import KIND_BY_ACTION
@@ -269,3 +270,21 @@ def test_a_return_shows_its_reason_once(auditor):
         steps.request_approval(proposal, actor=clerk)
     again, returned, *_ = cells(page_of(auditor))
     assert (returned[2].count("見本の指摘"), "差戻しの理由" in again[2]) == (1, False)
+
+
+@pytest.mark.parametrize(
+    ("written", "pressed"),
+    [
+        ("edit_council_letter:councilletter issue_council_letter:councilletter", "issue_council_letter"),
+        ("edit_council_letter:councilletter submit_dispatch:dispatch", "submit_dispatch"),
+        ("decide_request:outcome approve_dispatch:dispatch", "approve_dispatch"),
+    ],
+)
+def test_an_operation_is_named_by_its_step_and_not_by_what_the_step_saves_on_its_way(written, pressed):
+    labels = {"councilletter": "councils", "dispatch": "dispatches", "outcome": "disclosures"}
+    pairs = [pair.split(":") for pair in written.split()]
+    rows = [
+        IndexedChange(sequence=number, action=action, register=f"{labels[model]}.{model}", record=1)
+        for number, (action, model) in enumerate(pairs)
+    ]
+    assert Operation(rows, len(rows), [], {}).act.action == pressed

@@ -99,6 +99,13 @@ def test_the_packet_of_a_closed_meeting_keeps_the_start_and_the_names_that_the_c
     assert made.the_record(case.proposal).linked_on.start == OCTOBER
 
 
+def test_the_packet_lacks_what_the_meeting_itself_wrote_on_the_sheets(case):
+    case.meeting.save_as(SYSTEM, action="open_meeting")
+    stored(made.the_record(case.proposal), consultation_number="2")
+    with as_held(adjourned(case.meeting)):
+        assert not made.the_record(case.proposal).consultation_number
+
+
 def test_a_meeting_under_way_gets_the_new_start(case):
     move_to(case, OCTOBER)
     assert start_as_heard(case) == OCTOBER

@@ -88,6 +88,7 @@ def test_a_point_is_asked_and_answered_with_an_opinion_under_one_item(item, clie
     ((line,),) = [part.lines for part in agenda.read(item.meeting)]
     assert (line.item, line.consultation_mark) == (item, "【諮問第１号】")
     assert not candidates(BlockKind.REPORT).exists()
+    assert item.block.history.latest().action == "consult_on_point"
 
     with refused(DomainError, match="根拠が選択されていません"):
         letters.issued(CouncilLetter.objects.get())

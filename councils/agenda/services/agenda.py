@@ -395,7 +395,7 @@ def move_to_kind(item: AgendaItem, kind: str, *, actor: Actor, action: str, reas
     block = _last_block(item.meeting, kind, actor)
     item.store_as(actor, action=action, reason=reason, block=block, position=_behind(block.items.all()))
     if not left.items.filter(is_removed=False).exists():
-        remove_block(left, actor=actor)
+        left.store_as(actor, action=action, reason=reason, is_removed=True)
 
 
 def _renew_activity_report(item: AgendaItem, meeting: Meeting, actor: Actor) -> None:

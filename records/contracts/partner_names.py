@@ -3,6 +3,7 @@
 import re
 import uuid
 from functools import lru_cache
+from unicodedata import normalize
 
 from django.db.models import Q
 
@@ -31,6 +32,8 @@ _LEGAL_FORMS = {
 _SPELT_OUT = {short: form for form, shorts in _LEGAL_FORMS.items() for short in shorts}
 _ABBREVIATION = re.compile("|".join(map(re.escape, _SPELT_OUT)))
 _LEGAL_FORM = re.compile("|".join(_LEGAL_FORMS))
+_BRACKETED = re.compile(r"\([^()]*\)")
+_AND = re.compile(r"[、,/・\n]|および|及び")
 
 
 @lru_cache(maxsize=4096)  # an import asks several times for each row
@@ -45,6 +48,12 @@ def partner_key(name: str) -> str:
 def bare_name(name: str) -> str:
     """The key without its legal form."""
     return _LEGAL_FORM.sub("", partner_key(name))
+
+
+def names_several(name: str) -> bool:
+    """Return whether it lists companies. Those in brackets, such as the members of a 共同企業体, do not count."""
+    outside = _BRACKETED.sub("", _ABBREVIATION.sub(lambda found: _SPELT_OUT[found[0]], normalize("NFKC", name)))
+    return sum(bool(_LEGAL_FORM.search(part)) for part in _AND.split(outside)) > 1
 
 
 class PartnerBook:

@@ -1,6 +1,6 @@
 """Where the comments on a proposal stand, and whether their cells have changed since."""
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from functools import cache
 
 from django.urls import reverse
@@ -18,18 +18,39 @@ from registry.cells.states import SEE_COMMENTS
 OWN = "filing-"  # begins the key of a line that the proposal says of itself
 
 
-def wordings_of(part: Part) -> dict[str, str]:
-    """Return what it says under each name that a comment can have: of a field, a cell or a choice."""
-    texts = {place.name: place.text for place in places_of(part)}
+def _field_wordings(part: Part) -> dict[str, str]:
+    return {place.name: place.text for place in places_of(part)}
+
+
+def wordings_of(part: Part, fields: Mapping[str, str] | None = None) -> dict[str, str]:
+    """Return what it says under each name that a comment can have: of a field, a cell or a choice.
+
+    A cell that is named after its first field says all that it prints.
+    """
+    texts = dict(_field_wordings(part) if fields is None else fields)
     if not isinstance(part, RecordVersion) or part.is_end:
         return texts
+    choices = [question for question in all_questions(part) if question.choices]
     cells: dict[str, list[str]] = {}
+    for question in choices:
+        cells.setdefault(question.cell, []).append(question.words(part))
+        texts[CHOICE + question.key] = question.words(part)
     for field in kind_of(part).fields:
         cells.setdefault(field.cell, []).append(texts.get(field.name, ""))
-    choices = {CHOICE + question.key: question.words(part) for question in all_questions(part) if question.choices}
     if part.is_change:
         texts[CHANGE_DAY] = texts.get(day_field(part), "")
-    return {cell: "\n".join(filter(None, words)) for cell, words in cells.items()} | choices | texts
+    return texts | {cell: "\n".join(filter(None, words)) for cell, words in cells.items()}
+
+
+def without_other_mends(text: str, comment: ReviewComment, part: Part, told: Iterable[ReviewComment]) -> list[str]:
+    """Return its lines, but for the sentences of choices that have a comment of their own: they answer that one."""
+    sentences: set[str] = set()
+    if isinstance(part, RecordVersion):
+        commented = {other.field for other in told if other != comment and other.is_about(part)}
+        for question in all_questions(part):
+            if question.target(part) == comment.field and commented & {question.cell, CHOICE + question.key}:
+                sentences.update(question.sentences(list(question.choices)))
+    return [line for line in text.splitlines() if line not in sentences]
 
 
 def place_comments(
@@ -37,7 +58,20 @@ def place_comments(
 ) -> list[PlacedComment]:
     """`parts` are the tabs. Nobody can answer for a sheet or paper that was removed, so its comments go."""
     numbers: dict[Part, int] = {part: number for number, part in enumerate(parts, start=1)}
-    wordings = cache(wordings_of)
+    comments = list(comments)
+    told = [comment for comment in comments if comment.state in (CommentState.OPEN, CommentState.DONE)]
+    fields = cache(_field_wordings)
+    wordings = cache(lambda part: wordings_of(part, fields(part)))
+
+    def has_changed(comment: ReviewComment, part: Part) -> bool:
+        # Up to 0.8.0 a comment kept the wording of one field, also where its cell prints more.
+        is_ticked = comment.state == CommentState.DONE and not comment.reply
+        if not is_ticked and fields(part).get(comment.field) == comment.wording:
+            return False
+        now = wordings(part).get(comment.field, comment.wording)
+        then = without_other_mends(comment.wording, comment, part, told)
+        return without_other_mends(now, comment, part, told) != then
+
     placed = []
     for comment in comments:
         part: Part = comment.record or comment.paper or proposal
@@ -52,8 +86,7 @@ def place_comments(
             where = _name(part, number)
         else:
             continue
-        is_told = comment.state in (CommentState.OPEN, CommentState.DONE)
-        is_mended = is_told and wordings(part).get(comment.field, comment.wording) != comment.wording
+        is_mended = comment in told and has_changed(comment, part)
         reply_url = reverse("answer_comments", args=[proposal.pk], query={"comment": comment.pk})
         placed.append(PlacedComment(comment, tab, field, where, _edit_url(part, comment.field), reply_url, is_mended))
     return placed

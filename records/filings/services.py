@@ -1,5 +1,6 @@
 """Saves one cell through the services of the interview and of a 変更."""
 
+from collections.abc import Iterable
 from datetime import date
 from typing import cast
 from uuid import UUID
@@ -9,7 +10,8 @@ from django.db import transaction
 from history.once import once
 from history.writing import Actor
 from organization.locks import locked
-from records.filings.topics import CHOICE, column_of
+from records.filings.comments import without_other_mends
+from records.filings.topics import CHOICE, SENTENCE_FIELDS, column_of
 from records.interview.cells import all_questions, cell_of
 from records.interview.forms import PageArguments
 from records.interview.services import answer_questions
@@ -29,21 +31,23 @@ from registry.cells.services import store_reply
 def answer_cell(record: RecordVersion, *, page: PageArguments, actor: Actor) -> list[str]:
     """Save as `answer_questions` does. An open comment whose cell changes, on any sheet, is thereby answered."""
     waiting = lock_proposal(record.proposal).comments.filter(state=CommentState.OPEN).with_subjects()
-    before = {comment: _commented_values(comment) for comment in waiting}
+    before = {comment: _commented_values(comment, waiting) for comment in waiting}
     remaining = answer_questions(record, **page, actor=actor, adds_sheets=True)
     for comment in waiting.all():
-        if _commented_values(comment) != before[comment]:
+        if _commented_values(comment, before) != before[comment]:
             comment.store_as(actor, action="answer_comments", state=CommentState.DONE)
     return remaining
 
 
-def _commented_values(comment: ReviewComment) -> list[object]:
+def _commented_values(comment: ReviewComment, waiting: Iterable[ReviewComment]) -> list[object]:
     record = comment.record
     if record is None or record.is_end:
         return []
     name = column_of(comment.field)
     if name.startswith(CHOICE):
         return [question.answer(record) for question in all_questions(record) if CHOICE + question.key == name]
+    if name in SENTENCE_FIELDS:
+        return [without_other_mends(getattr(record, name), comment, record, waiting)]
     cell = cell_of(record, name) if name in kind_of(record).editable else name
     if not cell:
         return [getattr(record, name, None)]

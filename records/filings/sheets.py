@@ -90,7 +90,7 @@ class RecordSheet(FilingSheet):
         writers = {}
         for question in all_questions(record):
             if question.target(record) == cell.key:
-                writers.update(dict.fromkeys(question.sentences(question.answer(record)), question))
+                writers.update(dict.fromkeys(question.written_on(record), question))
         sentences = []
         for text, html in zip(cell.text.split("\n"), "\n".join(cell.row.content).split("\n"), strict=True):
             if writer := writers.get(text):

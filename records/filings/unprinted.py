@@ -88,7 +88,7 @@ def _sharing(record: RecordVersion, records: Sequence[RecordVersion], question: 
 
 def _has_sentence(record: RecordVersion, question: Question) -> bool:
     """Return whether the answer writes a sentence into a printed cell."""
-    return bool(cell_of(record, question.target(record)) and question.sentences(question.answer(record)))
+    return bool(cell_of(record, question.target(record)) and question.written_on(record))
 
 
 def _prints_sentence(record: RecordVersion, question: Question) -> bool:
@@ -96,7 +96,7 @@ def _prints_sentence(record: RecordVersion, question: Question) -> bool:
     if not printing_cells(question, record):
         return False
     lines = getattr(record, question.target(record), "").splitlines()
-    return any(sentence in lines for sentence in question.sentences(question.answer(record)))
+    return any(sentence in lines for sentence in question.written_on(record))
 
 
 def _field_text(record: RecordVersion, name: str) -> str:
@@ -104,5 +104,5 @@ def _field_text(record: RecordVersion, name: str) -> str:
     if is_empty(getattr(record, name)):
         return UNCONFIRMED if name in CATEGORIES else ""
     writers = [question for question in all_questions(record) if question.target(record) == name]
-    sentences = {sentence for question in writers for sentence in question.sentences(question.answer(record))}
+    sentences = {sentence for question in writers for sentence in question.written_on(record)}
     return "\n".join(line for line in text_of(record, name).splitlines() if line not in sentences)

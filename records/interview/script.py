@@ -62,9 +62,20 @@ class Question(interview.Question):
         return [one if one in codes or one.startswith(stored.OWN) else stored.coded(self.key, one) for one in answer]
 
     def sentences(self, answer: Sequence[str]) -> list[str]:
-        """What an answer writes. That of その他 is the clerk's own sentence."""
+        """What an answer writes. That of その他 is the clerk's own sentence, or their words behind the label."""
         written = (localize(self.choices[one].sentence) for one in answer if one in self.choices)
-        return [one for one in (*written, self.own_words(answer)) if one]
+        return [one for one in (*written, self.own_line(answer)) if one]
+
+    def own_line(self, answer: Iterable[str]) -> str:
+        """Among other questions' sentences, 「退園の1年後」 alone says nothing. 契約方法 has a field to itself."""
+        words = self.own_words(answer)
+        is_fragment = words and not words.endswith("。") and "contract_method" not in self.into
+        return f"{self.label}：{words}" if is_fragment else words
+
+    def written_on(self, record: RecordVersion) -> list[str]:
+        """The lines that its present answer may have on the sheet. Up to 0.8.0, own words stood without a label."""
+        answer = self.answer(record)
+        return list(dict.fromkeys(filter(None, [*self.sentences(answer), self.own_words(answer)])))
 
     def answer(self, record: RecordVersion) -> list[str]:
         """The stored codes, unless the text says otherwise: it may be last time's, or rewritten in the editor."""

@@ -197,7 +197,7 @@ def _save(
         if (name := question.target(record)) and answer != question.answer(record):
             text = str(values.get(name, getattr(record, name)))
             takes_lines = isinstance(record._meta.get_field(name), TextField)
-            old, new = question.sentences(question.answer(record)), question.sentences(answer)
+            old, new = question.written_on(record), question.sentences(answer)
             values[name] = _rewritten(text, old, new) if takes_lines or not new else "、".join(new)
     given = stored.read(record.answers) | {question.key: answer for question, answer in answers.items()}
     given = {key: answer for key, answer in given.items() if answer}
@@ -215,7 +215,7 @@ def _rewritten(text: str, old: Sequence[str], new: Sequence[str]) -> str:
 
 
 def _leaves_sentence(record: RecordVersion, question: Question, answer: Sequence[str]) -> bool:
-    dropped = {*question.sentences(question.answer(record))} - {*question.sentences(answer)}
+    dropped = {*question.written_on(record)} - {*question.sentences(answer)}
     if not (dropped and (name := question.target(record))):
         return False
     sections = PaperSection.objects.filter(paper__in=record.proposal.papers.in_use())

@@ -53,7 +53,8 @@ def unconfirmed_of(record: RecordVersion, records: Sequence[RecordVersion]) -> l
         for question in page.questions:
             asked |= dict.fromkeys(question.names(record), (question.check, page.slug))
             answer = question.answer(record)
-            own.add(typed := question.own_words(answer))
+            typed = question.own_words(answer)
+            own |= {typed, question.own_line(answer)}
             is_skipped = question.optional and record.answers and not answer and question.may_call_for_more(records)
             if is_skipped or stored.UNCONFIRMED in answer or says_unknown(typed):
                 url = question_url(record, question=question.key)

@@ -37,11 +37,12 @@ def _sides_of_sentences(records: Sequence[RecordVersion]) -> dict[str, str]:
         for question in questions_of(record):
             sides |= dict.fromkeys(question.sentences(list(question.choices)), Side.WARD)
             sides |= dict.fromkeys(question.sentences(question.by_partner), Side.PARTNER)
-            own_words = question.own_words(question.answer(record))
+            answer = question.answer(record)
+            own_lines = [question.own_words(answer), question.own_line(answer)]
             if not question.by_partner:
-                sides[own_words] = Side.WARD
+                sides |= dict.fromkeys(own_lines, Side.WARD)
             elif set(question.by_partner) == set(question.choices):
-                sides[own_words] = Side.PARTNER
+                sides |= dict.fromkeys(own_lines, Side.PARTNER)
     return sides
 
 

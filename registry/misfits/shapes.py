@@ -18,7 +18,9 @@ from registry.kinds import NOT_SENSITIVE, SENSITIVE_WORDS
 from registry.misfits.rules import Cause
 from registry.misfits.sources import NOTICE, Reading, Source, Version
 
-_BETWEEN = re.compile(r"[\s\d、。.,;:・/()「」【】]+|および|及び|ならびに|並びに|または|又は")
+_BETWEEN = re.compile(r"[\s、。.,;:・/()「」【】]+|および|及び|ならびに|並びに|または|又は")
+# A list's own number, as in 「1氏名2住所」. That of 「下4桁」 or 「第3号」 belongs to its item.
+_NUMBER = re.compile(r"\d+(?![\d桁歳号級回種類次親]|年[度生間分]|[かヶカ]月)")
 _BRACKET = re.compile(r"\([^()]*\)")
 _ETC = re.compile("(?:等|など)$")
 
@@ -326,5 +328,5 @@ def _text(version: Version, field: str, value: str | list[str]) -> str:
 
 def _items(text: str) -> list[str]:
     """Without their numbers. A single character is a mark of the list, and その他 says nothing."""
-    items = (_ETC.sub("", part) for part in _BETWEEN.split(text))
+    items = (_ETC.sub("", part) for part in _BETWEEN.split(_NUMBER.sub(" ", text)))
     return [item for item in items if len(item) > 1 and item not in ("その他", "なし")]

@@ -252,3 +252,24 @@ def test_a_record_goes_on_from_the_day_after_its_end():
     page = press(clerk, question, "変更の案件を作成", period_to=str(LATER), reason="延長")
     assert main_buttons(page) == ["承認依頼"]
     assert OUTSOURCING.period(record.replaced_by.get()) == (record.valid_to, LATER + timedelta(days=1))
+
+
+def test_a_choice_that_answers_its_own_comment_leaves_the_comment_on_the_other_sentences_open(client):
+    answer_all(client, start(client, "outsourcing"))
+    record = Proposal.objects.get().records()[0]
+    proposal = give_back(record.proposal, {record: ["subcontracts", "protection"]})
+    clerk = clerk_of(proposal)
+    other = ({"forbidden", "with_consent"} - set(record.answers["subcontracting"])).pop()
+    page = press(clerk, clerk.open(question_url(record, field="subcontracts")), "修正を保存", subcontracting=other)
+    assert dict(proposal.comments.values_list("field", "state")) == {"subcontracts": "done", "protection": "open"}
+    assert main_buttons(page) == ["コメントに対応（残り1件）"]
+    page = press(clerk, press(clerk, page, "変更：消去の時期"), "保存", erasure="contract_end")
+    assert main_buttons(page) == ["承認依頼"]
+
+
+def test_a_comment_is_mended_by_any_field_of_its_cell():
+    record = made.the_record(made.draft(OUTSOURCING, continues_from="", period_from=str(SOON), period_to=str(LATER)))
+    clerk = clerk_of(give_back(record.proposal, {record: ["period_from"]}))
+    question = clerk.open(question_url(record, cell="period_from"))
+    page = press(clerk, question, "修正を保存", period_to=str(LATER + timedelta(days=1)))
+    assert "対応済" in cell(page, "period_from")

@@ -91,7 +91,9 @@ def answer_all(client, page, seen=None, **given):
 def start(client, *kinds, makes_file="no"):
     department = section("収納課")
     clerk_of(client, department)
-    own = registered_activity(department=department, name="収納に関する業務", number_as_printed="0901-01")
+    own = registered_activity(
+        department=department, name="収納に関する業務", number_as_printed="0901-01", items="氏名、住所、生年月日、病歴"
+    )
     other = registered_activity(department=section("税務課"), name="課税に関する業務", number_as_printed="0902-01")
     url = reverse("find_procedures", query={"started": uuid.uuid4(), "kind": kinds})
     data = {"activity": own.pk, "providing_activity": other.pk, "purpose": "案内のため。", "makes_file": makes_file}

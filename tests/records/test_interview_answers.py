@@ -228,6 +228,13 @@ def test_each_choice_reaches_its_cell_or_is_listed_as_not_printed(code):
                 assert (question.label in unprinted_labels(record)) != bool(expected), (question.key, chosen)
 
 
+def test_own_words_that_are_no_sentence_stand_behind_their_label_and_replace_those_of_an_earlier_release():
+    stored = {"protection": "退園時", "answers": {"erasure": ["other:退園時"]}}
+    record = the_record(draft(KINDS["outsourcing"])).store_as(SYSTEM, action="edit_record", **stored)
+    answer(record, erasure="other:退園の1年後")
+    assert cells(record)["protection"].strip() == "消去の時期：退園の1年後"
+
+
 def test_a_text_that_the_choices_wrote_is_not_called_blank():
     record = the_record(draft(LINKAGE, linkage_form=""))
     answer(record, line="lgwan")

@@ -13,7 +13,7 @@ _SUBJECTS = (
     ("再委託", "subcontracts"),
     ("経由する外部委託", "over_outsourcing"),
     ("根拠文書", "ground_documents"),
-    ("相手方が未定|業務と相手方が同じ", "partner_name"),
+    ("相手方が未定|相手方が複数|業務と相手方が同じ", "partner_name"),
     ("外国", "foreign_country"),
     ("形態の", "use_forms"),
     ("種別の", "kinds"),

@@ -16,12 +16,14 @@ from records.proposals.services.criteria import require_open
 from records.review.checks.base import Finding, Level, Passage, Rule, Spot
 from records.review.checks.comparing import comparisons
 from records.review.checks.fields import field_of_problem, start_field
+from records.review.checks.items import read_items
 from records.review.checks.reading import Facet, Reading, folded
 from records.review.checks.words import is_public_body
 from records.review.services.completeness import NO_NUMBER, lacks_number, missing_fields, missing_labels
 from records.review.services.contradictions import contradictions
 from records.review.services.remarks import remarks
 from records.sheets.kinds import LINKAGE, kind_of, sheet_name
+from registry.misfits.shapes import quoted
 from registry.models import UNDECIDED, ActivityVersion
 
 SHEET = "記録票の様式（第3号様式、第5号様式）"
@@ -88,7 +90,22 @@ def _registered(reading: Reading) -> Finding | None:
     versions = ActivityVersion.objects.filter(activity__in=activities, valid_from__isnull=False)
     for version in versions.select_related("department"):
         registered.setdefault(version.activity_id, []).append(version)
-    return _of_spots(Spot(side.record, line, side.field) for side in sides for line in _of_activity(side, registered))
+    spots = [Spot(side.record, line, side.field) for side in sides for line in _of_activity(side, registered)]
+    for record in reading.records:
+        if not record.is_change and record.activity_id in registered:  # 台帳の点検 names what a change adds
+            spots += _unregistered_items(record, registered[record.activity_id])
+    return _of_spots(spots)
+
+
+def _unregistered_items(record: RecordVersion, versions: list[ActivityVersion]) -> Iterator[Spot]:
+    """Only a warning, since an item may be registered under another name."""
+    newest = max(versions, key=lambda version: (version.valid_from, version.pk))
+    known = _squeezed(newest.items)
+    for name in ("items", "provided_items", "received_items") if known else ():
+        atoms = [atom for item in read_items(getattr(record, name, "")).all for atom in item.parts]
+        if lacking := [atom for atom in atoms if atom not in known]:
+            advice = "別の名称で登録済みでなければ、業務登録も変更してください。"
+            yield Spot(record, f"{quoted(lacking)}が、業務登録の記録項目にありません。{advice}", name)
 
 
 @dataclass(frozen=True)

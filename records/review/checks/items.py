@@ -37,6 +37,11 @@ class Item:
     atoms: frozenset[str]
 
     @property
+    def parts(self) -> list[str]:
+        """Its atoms in the order of its text."""
+        return sorted(self.atoms, key=_folded(self.text).find)
+
+    @property
     def is_explained(self) -> bool:
         """Whether a bracket says what stands there: 「日誌（連絡帳記載内容）」."""
         return "(" in _folded(self.text)

@@ -7,6 +7,7 @@ from common.rows import date_in
 from common.wareki import format_date
 from organization.models import Department
 from records.contracts.copied_terms import copied_term_remarks
+from records.contracts.partner_names import names_several
 from records.interview.script import questions
 from records.models import ActGround, RecordVersion
 from records.models.parts import WithPartner
@@ -31,6 +32,11 @@ def remarks(record: RecordVersion) -> list[str]:
     found += copied_term_remarks(record)
     if record.status in UNDECIDED and record.valid_from is None and not record.is_end:
         found += _denied_categories(record)
+        if names_several(getattr(record, "partner_name", "")):
+            found.append(
+                "相手方が複数入力されています。検査や証明書は相手方ごとに管理するため、"
+                "ここには1者を入力し、他の相手方は「記録票を追加」から入力してください。"
+            )
     if isinstance(record, WithPartner) and record.partner_is_open:
         found.append("相手方が未定です。決定後に、変更の案件を作成してください。")
     if getattr(record, "subcontracts", None) and questions()["subcontracting"].answer(record) == ["forbidden"]:

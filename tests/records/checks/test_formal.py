@@ -81,7 +81,7 @@ def test_remarks_on_a_sheet_stand_among_the_checks():
 
 def test_the_business_is_registered_and_in_force_on_the_first_day():
     version = registered_activity(number_as_printed="0545-01")
-    record = the_record(draft(department=version.department))
+    record = the_record(draft(department=version.department, received_items="生年月日"))
     for values, words in [
         ({}, "業務登録が選択されていません。"),
         ({"activity_number": "0545-09"}, "業務登録に、番号「0545-09」に該当する業務がありません。"),
@@ -102,9 +102,31 @@ def test_the_business_that_provides_is_registered_too():
     assert "目的外利用させる業務の登録に、番号「1303-02」に該当する業務がありません。" in found[1]
 
 
+@pytest.mark.parametrize(
+    ("name", "is_several"),
+    [
+        ("株式会社見本印刷、見本入力株式会社", True),
+        ("㈱見本印刷および（有）見本入力", True),
+        ("見本共同企業体（株式会社見本印刷、見本入力株式会社）", False),
+        ("株式会社見本・印刷", False),
+    ],
+)
+def test_several_companies_on_one_sheet_are_pointed_out(name, is_several):
+    assert any("相手方ごとに" in line for line in lines(draft(partner_name=name), "F5")) == is_several
+
+
+def test_a_new_sheets_items_that_its_business_lacks_are_named():
+    version = registered_activity(number_as_printed="0545-01", items="1氏名、2現住所")
+    given = {"activity_number": "0545-01", "activity_name": version.name, "linked_on": "令和6年4月"}
+    items = {"provided_items": "氏名、住所（方書を含む）、生年月日・性別", "received_items": "送信する項目と同じ。"}
+    (line,) = lines(draft(department=version.department, **given, **items), "F6")
+    assert "「生年月日」「性別」が、業務登録の" in line
+
+
 def test_a_business_in_force_under_its_name_is_fine():
     version = registered_activity(number_as_printed="0545-01")
     given = {"activity_number": "0545-01", "activity_name": version.name, "linked_on": "令和6年4月"}
+    given["received_items"] = "生年月日"
     assert lines(draft(department=version.department, **given), "F6") == []
     (line,) = lines(draft(**given), "F6")
     assert f"業務登録は、{version.department.name}の所管です" in line

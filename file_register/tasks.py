@@ -48,7 +48,11 @@ class FileDuties(Files):
 
     def read(self, rows: QuerySet) -> list[Owed]:
         waiting = duties.with_facts(rows, self.day).filter(duties.waiting(self.day))
-        versions = super().read(with_duty_days(waiting, self.day))
+        # Mostly none waits, and what a duty shows takes three times the SQL of finding it.
+        if not (keys := list(waiting.order_by().values_list("pk", flat=True))):
+            return []
+        found = duties.with_facts(PersonalFileVersion.objects.filter(pk__in=keys), self.day)
+        versions = super().read(with_duty_days(found, self.day))
         owed = [(version, duty) for version in versions if (duty := duties.judged(version, day=self.day)[1])]
         # What one cause has outdated is one task of the office's.
         for kind, source in ((DutyKind.RENAME, SectionNames), (DutyKind.CORRECT, TransferredNames)):

@@ -5,7 +5,8 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from datetime import date, timedelta
 from typing import Any
 
-from django.db.models import Exists, Model, OuterRef, Q, QuerySet, Subquery
+from django.db.models import Exists, Model, OuterRef, Q, QuerySet, Subquery, TextField, Value
+from django.db.models.functions import Concat
 from django.urls import reverse
 from django.utils import timezone
 
@@ -369,11 +370,15 @@ class UnlistedRecipients(RecordRule):
         return row.valid_from is None or lasts(row, day)
 
     def rows(self, day: date) -> QuerySet:
-        has_file = Exists(self._links(day).filter(activity=OuterRef("activity")))
+        links = self._links(day).filter(activity=OuterRef("activity"))
+        # Most files list the very name. Only other spellings need the register of partners.
+        comma = Value("、")
+        listing = links.alias(names=Concat(comma, "version__recipients", comma, output_field=TextField()))
+        listing = listing.filter(names__contains=Concat(comma, OuterRef("partner_name"), comma))
         rows: QuerySet = self.model.objects.filter(
-            _not_over(day) | Q(under_way(), ends_on=None, is_called_off=False), has_file, self.not_ended(day)
+            _not_over(day) | Q(under_way(), ends_on=None, is_called_off=False), Exists(links), self.not_ended(day)
         )
-        return rows.exclude(partner_name="")
+        return rows.filter(~Exists(listing)).exclude(partner_name="")
 
     def pages(self) -> Mapping[Any, str]:
         return {self.model: "pk", Proposal: "proposal", PersonalFile: "activity__file_links__version__file"}

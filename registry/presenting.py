@@ -4,6 +4,7 @@ from datetime import date
 
 from django.db.models import Exists, QuerySet
 from django.http import QueryDict
+from django.shortcuts import get_list_or_404
 from django.urls import reverse
 
 from common import regime
@@ -14,6 +15,7 @@ from printing.errors import NoLayout
 from registry import links, sheets
 from registry.cells.lines import SheetLine
 from registry.corrections import ACTIVITIES
+from registry.custom_fields.sheets import with_registration_time
 from registry.models import Activity, ActivityTransfer, ActivityVersion, CustomField
 from registry.plans.menu import change_menu
 from registry.plans.services import of_entry
@@ -32,11 +34,13 @@ class ActivityPage(EntryPage):
         "edit_collecting_forms": Button("帳票を編集", icon="docs"),
     }
 
-    def __init__(self, user: User, activity: Activity, day: date, today: date, query: QueryDict) -> None:
-        versions = list(SCANS.asked(visible_versions(user, activity), user))
+    def __init__(self, user: User, pk: int, day: date, today: date, query: QueryDict) -> None:
+        """Raises Http404 where the user may see none of its versions."""
+        rows = with_registration_time(visible_versions(user, Activity(pk=pk)))
+        versions = get_list_or_404(SCANS.asked(rows.select_related("activity"), user))
         super().__init__(user, versions, day, today, query)
         shown, registered = self.shown, self.registered
-        self.activity = activity
+        self.activity = activity = shown.activity
         files = filings.parts_of(self.pending)[1:] if self.pending else []
         self.companions = [one for one in files if rules.may_on(user, f"view_{one._meta.model_name}", one)]
         self.deceased_article = regime.on(day).living_only if shown.has_deceased else ""
@@ -90,7 +94,7 @@ def transfers_of(version: ActivityVersion) -> list[ActivityTransfer]:
 
 def visible_versions(user: User, activity: Activity) -> QuerySet:
     """As `in_sight`; each knows its `first_registered_on`."""
-    rows = in_sight(activity.versions.all(), user).with_first_registered_on()
+    rows = in_sight(ActivityVersion.objects.filter(activity=activity), user).with_first_registered_on()
     rows = rows.annotate(
         has_transfers=Exists(ActivityTransfer.objects.filter(activity=activity)),
         has_plan_changes=Exists(of_entry(ActivityVersion(activity=activity))),

@@ -14,7 +14,6 @@ from common.views import as_of
 from history import conflicts
 from history.conflicts import Difference
 from history.errors import StaleEdit
-from organization import rules
 from organization.models import User
 from registry import impact_paper, offers, presenting, reading, services
 from registry.coming import timeline_of
@@ -24,7 +23,7 @@ from registry.impact_subjects import of_activity
 from registry.kind_proposals import with_proposed_kinds
 from registry.misfits import leftovers
 from registry.misfits.queries import marks
-from registry.models import Activity, ActivityStatus, ActivityVersion
+from registry.models import ActivityStatus, ActivityVersion
 from registry.procedure import filings
 from registry.procedure import views as steps
 from web.editing import ServiceFormView
@@ -33,9 +32,9 @@ from web.editing import ServiceFormView
 def view_activity(request: HttpRequest, pk: int) -> HttpResponse:
     """業務登録: the version in force on a day, its earlier versions, and what may be done next."""
     today = timezone.localdate()
-    activity = rules.find(Activity.objects.all(), request.user, "view_activity", pk=pk)
     asked = as_of(request)
-    page = presenting.ActivityPage(request.user, activity, asked.day, today, request.GET)
+    page = presenting.ActivityPage(request.user, pk, asked.day, today, request.GET)
+    activity = page.activity
     context = page.context(request, asked) | {"misfits": marks(request.user, activity, today)}
     if page.registered and (last := page.registered[0]).abolished_on:  # the notice of the abolition leads here
         context["leftovers"] = leftovers.hanging_on(request.user, activity.pk, max(today, last.abolished_on))

@@ -200,7 +200,7 @@ class OwedDuties(TaskSource):
 
     def read(self, rows: QuerySet) -> list[_Owed]:
         own = self.user.departments_of(one for one in self.user.assignments_today if one.role in SECTION_STAFF)
-        scopes = [Scope(year, self.day, own) for year in rows.values_list("fiscal_year", flat=True)]
+        scopes = [Scope(plan.fiscal_year, self.day, own, plan) for plan in rows]
         found = [one for scope in scopes for read in (_handlers, _absentees, _logs) for one in read(scope)]
         return sorted(found, key=lambda one: (one.due_on, one.pk))
 

@@ -32,7 +32,7 @@ class _MoveRule(RecordRule):
         """Return the accepted changes of the last year that gave the same company another address."""
         recent: QuerySet = self.model.objects.filter(valid_from__gt=day - RECENT, is_superseded=False).order_by()
         same_company = recent.filter(partner_name=F("replaces__partner_name"))
-        return same_company.exclude(Q(partner_address="") | Q(partner_address=F("replaces__partner_address")))
+        return same_company.exclude(partner_address__in=["", F("replaces__partner_address")])
 
 
 class MovedPartners(_MoveRule):
@@ -80,7 +80,11 @@ class FormerAddresses(_MoveRule):
         lasting: QuerySet = self.model.objects.filter(Q(valid_to=None) | Q(valid_to__gt=day), valid_from__isnull=False)
         printing = lasting.filter(partner_address__in=self.moves(day).values("replaces__partner_address"))
         is_last = ~Exists(self.followers().filter(valid_from__isnull=False))
-        return printing.filter(is_last, self.not_ended(day), is_superseded=False).exclude(partner_address="")
+        return printing.filter(is_last, is_superseded=False).exclude(partner_address="")
+
+    def read(self, rows: QuerySet) -> QuerySet:
+        """A sheet whose end is accepted needs no change. Not in `rows`, or each step of a proposal would renew it."""
+        return super().read(rows.filter(self.not_ended(date.max)))
 
     def misfits(self, rows: Sequence[Sheet], day: date) -> Iterator[Misfit]:
         moves = self.moves(day).annotate(former=F("replaces__partner_address")).order_by("valid_from")

@@ -170,9 +170,11 @@ def under_way(department: Department, day: date) -> list[OutsourcingVersion]:
 
 def open_batch(department: Department, day: date) -> RenewalBatch | None:
     """The batch that it works on. After a merger or split there may be several: its own, then the earlier."""
-    departments = with_predecessors([department.pk], day=day)
-    batches = RenewalBatch.objects.filter(department__in=departments, status__in=OPEN).order_by("pk")
-    return min(batches, key=lambda batch: batch.department_id != department.pk, default=None)
+    batches = list(RenewalBatch.objects.filter(status__in=OPEN).order_by("pk"))
+    if own := next((batch for batch in batches if batch.department_id == department.pk), None):
+        return own
+    earlier = with_predecessors([department.pk], day=day) if batches else set()
+    return next((batch for batch in batches if batch.department_id in earlier), None)
 
 
 def marked_lines(batch: RenewalBatch) -> list[RenewalLine]:

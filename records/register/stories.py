@@ -10,6 +10,7 @@ from organization import modules, rules
 from organization.models import User
 from records.models import Proposal, RecordVersion
 from records.register.present_names import with_present_names
+from records.register.services.reversals import FILLED_BY
 from records.sheets.kinds import RecordKind, kind_of
 
 _ON_THE_PARTNERS_PAGE = ["certifications", "policies", "note", "source_note", "lock", "token"]
@@ -39,7 +40,7 @@ def story(user: User, record: RecordVersion) -> Story:
 def visible_versions(user: User, kind: RecordKind, pk: int, day: date) -> dict[int, RecordVersion]:
     """Return by key the versions that `user` may see of the record that has the version `pk`.
 
-    Each knows its present names, and whether they `may_open_proposal`.
+    Each knows its present names, whether they `may_open_proposal`, and whether it `was_amended` in place.
     """
     identity = kind.model.objects.filter(pk=pk).values(kind.identity)
     proposal = rules.permitted(Proposal.objects.filter(pk=OuterRef("proposal")), user, "view_proposal")
@@ -48,6 +49,8 @@ def visible_versions(user: User, kind: RecordKind, pk: int, day: date) -> dict[i
     rows = rows.select_related("proposal__department__parent", *related).annotate(
         may_open_proposal=Exists(proposal), has_proposal_page=Value(modules.is_on("view_proposal"))
     )
+    amendments = kind.model.history.filter(id=OuterRef("pk"), action__in=["correct_record", *FILLED_BY.values()])
+    rows = rows.annotate(was_amended=Exists(amendments))
     rows = rows.defer(*(f"proposal__{name}" for name in _ON_THE_PROPOSALS_PAGE))
     if "partner" in related:  # the pages only name it
         rows = rows.defer(*(f"partner__{name}" for name in _ON_THE_PARTNERS_PAGE))

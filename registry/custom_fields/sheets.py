@@ -4,6 +4,8 @@ from collections.abc import Iterable, Sequence
 from datetime import date, datetime
 from typing import NamedTuple
 
+from django.db.models import Exists, OuterRef, Q, QuerySet, Subquery
+
 from printing.cells import Filler, Row
 from registry.custom_fields.values import INTERNAL_MARK
 from registry.models import ActivityStatus, CustomField, FiledVersion
@@ -56,31 +58,45 @@ def complete(versions: Sequence[FiledVersion], today: date) -> None:
             version.printed_fields = fields[version.pk]
 
 
+def with_registration_time(versions: QuerySet) -> QuerySet:
+    """Add `registered_at`: when each got its state, or last had a custom value corrected."""
+    history = versions.model.history
+    same = Q(status=OuterRef(OuterRef("status")), custom_values=OuterRef(OuterRef("custom_values")))
+    other_since = history.filter(~same, id=OuterRef("id"), history_id__gte=OuterRef("history_id"))
+    unchanged = history.filter(~Exists(other_since), id=OuterRef("pk")).order_by("history_id")
+    annotated: QuerySet = versions.annotate(registered_at=Subquery(unchanged.values("history_date")[:1]))
+    return annotated
+
+
 def _printed_fields(versions: Sequence[FiledVersion]) -> dict[int, list[CustomField]]:
+    register = versions[0].REGISTER
     if not getattr(versions[0], "has_custom_fields", True):  # as `registry.sheets.printable` has read it
         return {version.pk: [] for version in versions}
-    present = defined_fields(versions[0].REGISTER)
-    found = {version.pk: present for version in versions}
     registered = [version for version in versions if version.status == ActivityStatus.REGISTERED]
-    if present and registered:
-        trail = [(entry.history_date, entry.instance) for entry in CustomField.history.order_by("history_id")]
-        moments = _moments(registered)
-        for version in registered:
-            if version.pk in moments:
-                found[version.pk] = _fields_at(moments[version.pk], trail, present, version.custom_values)
+    is_timed = bool(registered) and hasattr(registered[0], "registered_at")
+    if not is_timed and not (registered and defined_fields(register)):
+        return {version.pk: defined_fields(register) for version in versions}
+    entries = CustomField.history.filter(register=register).order_by("history_id")
+    columns = [field.attname for field in CustomField._meta.concrete_fields]
+    trail = [(entry.pop("history_date"), CustomField(**entry)) for entry in entries.values("history_date", *columns)]
+    present = sorted({field.pk: field for _, field in trail}.values(), key=_place)
+    found = {version.pk: present for version in versions}
+    moments = _moments(registered)
+    for version in registered:
+        if moment := moments.get(version.pk):
+            found[version.pk] = _fields_at(moment, trail, present, version.custom_values)
     return found
 
 
-def _moments(versions: Sequence[FiledVersion]) -> dict[int, datetime]:
-    """Return when each was registered, or last had a custom value corrected."""
-    entries = type(versions[0]).history.filter(id__in=[version.pk for version in versions]).order_by("history_id")
-    states: dict[int, list[object]] = {}
-    moments = {}
-    for key, moment, *state in entries.values_list("id", "history_date", "status", "custom_values"):
-        if states.get(key) != state:
-            states[key] = state
-            moments[key] = moment
-    return moments
+def _moments(versions: Sequence[FiledVersion]) -> dict[int, datetime | None]:
+    if hasattr(versions[0], "registered_at"):
+        return {version.pk: vars(version)["registered_at"] for version in versions}
+    rows = type(versions[0])._default_manager.filter(pk__in=[version.pk for version in versions])
+    return dict(with_registration_time(rows).order_by().values_list("pk", "registered_at"))
+
+
+def _place(field: CustomField) -> tuple[int, int]:
+    return field.position, field.pk
 
 
 def _fields_at(moment: datetime, trail: Trail, present: Sequence[CustomField], values: Values) -> list[CustomField]:
@@ -93,4 +109,4 @@ def _fields_at(moment: datetime, trail: Trail, present: Sequence[CustomField], v
             fields.append(old)
         elif field.name in values:  # a clock that was set back must not hide a value
             fields.append(field)
-    return sorted(fields, key=lambda field: (field.position, field.pk))
+    return sorted(fields, key=_place)

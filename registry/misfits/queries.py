@@ -1,6 +1,6 @@
 """What the rules find: for departments, for a user, and for the page of one row."""
 
-from collections.abc import Collection, Iterable, Sequence
+from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import date
 from functools import lru_cache, partial
@@ -24,7 +24,7 @@ WATCHED = "watched"
 _SUSPECTS = Probes(room=USERS_A_DAY)
 _APPLYING: Memo[list[Rule]] = Memo(room=USERS_A_DAY)
 _FOUND: Memo[list[Misfit]] = Memo(room=USERS_A_DAY)
-_SIFTED: Memo[set[int]] = Memo(room=USERS_A_DAY)
+_SIFTED: Memo[Mapping[int, Sequence[Any]]] = Memo(room=USERS_A_DAY)
 
 
 def find(asked: Iterable[tuple[Rule, QuerySet]], day: date, reader: Actor) -> list[Misfit]:
@@ -33,13 +33,17 @@ def find(asked: Iterable[tuple[Rule, QuerySet]], day: date, reader: Actor) -> li
 
 
 def _misfits(rule: Rule, rows: QuerySet, day: date, reader: Actor) -> list[Misfit]:
+    suspects = _read_whole(rule, rows, day, reader)
+    return list(rule.misfits(suspects, day)) if suspects else []
+
+
+def _read_whole(rule: Rule, rows: QuerySet, day: date, reader: Actor) -> list[Any]:
     same = rule.model.objects.filter(pk=OuterRef("pk"))
     is_visible = Exists(permissions.permitted(same, reader, f"view_{rule.model._meta.model_name}"))
     # A page's lookup may join a row more than once.
     read = dict.fromkeys(rule.read(rows.annotate(is_visible=is_visible).order_by("pk")))
     # Asked here too, so that lists, pages and homes agree.
-    suspects = [row for row in read if rule.may_apply(row, day)]
-    return list(rule.misfits(suspects, day)) if suspects else []
+    return [row for row in read if rule.may_apply(row, day)]
 
 
 def _with_dismissals(found: list[Misfit]) -> list[Misfit]:
@@ -96,19 +100,21 @@ def of_user(user: User, day: date, trail: dict[int, Any] | None = None) -> list[
         departments = frozenset(own_departments(user))
     trail = {} if trail is None else trail
 
-    def sift(rule: Rule) -> set[int]:
-        return rule.sift(_owned(rule, departments, day), day)
+    def sift(rule: Rule) -> Mapping[int, Sequence[Any]]:
+        return _SIFTED.get((rule, departments, day), lambda: rule.sift(_owned(rule, departments, day), day), trail)
 
-    def read(rule: Rule, keys: set[int]) -> list[Misfit]:
-        rows = rule.model.objects.filter(pk__in=keys).annotate(entered_at=first_written(rule.model))
-        return [one for one in _misfits(rule, rows, day, user) if one.since is not None and one.is_visible]
+    def read(rule: Rule) -> list[Misfit]:
+        sifted = sift(rule)  # asked again here, so that this result is renewed with that one
+        rows = rule.model.objects.filter(pk__in=list(sifted)).annotate(entered_at=first_written(rule.model))
+        suspects = _read_whole(rule, rows, day, user)
+        misfits = rule.sifted_misfits(suspects, day, sifted) if suspects else []
+        return [one for one in misfits if one.since is not None and one.is_visible]
 
     whose = day, permissions.reach(user), municipality.last_read()
     found = []
     for rule in _suspects(departments, day, trail):
-        keys = _SIFTED.get((rule, departments, day), partial(sift, rule), trail)
-        if keys:
-            found += _FOUND.get((rule, frozenset(keys), whose), partial(read, rule, keys), trail)
+        if keys := frozenset(sift(rule)):
+            found += _FOUND.get((rule, keys, whose), partial(read, rule), trail)
     return sorted(_with_dismissals(found), key=lambda one: one.since or day, reverse=True)
 
 

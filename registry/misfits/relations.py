@@ -1,6 +1,6 @@
 """A relation between entries as a misfit rule, and as a warning before a filing is accepted."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from copy import copy
 from datetime import date
 from functools import reduce
@@ -35,8 +35,9 @@ class Relation(Rule):
 
     def lasting(self, day: date) -> QuerySet:
         """The versions in force on `day` or later."""
-        rows: QuerySet = self.model.objects.filter(Q(valid_to=None) | Q(valid_to__gt=day), valid_from__isnull=False)
-        return rows.exclude(valid_to=F("valid_from")).order_by()
+        goes_on = Q(valid_to=None) | Q(valid_to__gt=day) & Q(valid_to__gt=F("valid_from"))
+        rows: QuerySet = self.model.objects.filter(goes_on, valid_from__isnull=False)
+        return rows.order_by()
 
     def subjects(self, day: date) -> QuerySet:
         """Those of them that the shape is asked of."""
@@ -57,12 +58,22 @@ class Relation(Rule):
     def rows(self, day: date) -> QuerySet:
         return self.subjects(day).filter(self.shape.suspects(day))
 
-    def sift(self, rows: QuerySet, day: date) -> set[int]:
-        narrow = rows.only(self.identity, *self.columns)
-        return {one.row.pk for one in self.shape.breaches(list(narrow), Reading(day))}
+    def sift(self, rows: QuerySet, day: date) -> dict[int, list[Breach]]:
+        found: dict[int, list[Breach]] = {}
+        for breach in self.shape.breaches(list(rows.only(self.identity, *self.columns)), Reading(day)):
+            found.setdefault(breach.row.pk, []).append(breach)
+        return found
+
+    def sifted_misfits(
+        self, rows: Sequence[Version], day: date, sifted: Mapping[int, Sequence[Breach]]
+    ) -> Iterator[Misfit]:
+        return self._misfits(breach._replace(row=row) for row in rows for breach in sifted.get(row.pk, ()))
 
     def misfits(self, rows: Sequence[Version], day: date) -> Iterator[Misfit]:
-        for one in self.shape.breaches(rows, Reading(day)):
+        return self._misfits(self.shape.breaches(rows, Reading(day)))
+
+    def _misfits(self, breaches: Iterable[Breach]) -> Iterator[Misfit]:
+        for one in breaches:
             misfit = Misfit(self, one.row, one.words, one.fact, one.since, cause=one.cause, for_office=one.is_early)
             if one.is_early:
                 misfit.words += localize("どちらの日付を改めるかを、所管課と情報公開課で決めてください。")
@@ -103,7 +114,7 @@ class FiledRelation(Relation):
 
     def lasting(self, day: date) -> QuerySet:
         """A coming 組織改正 mends nothing, and its 課 cannot act yet."""
-        return super().lasting(day).exclude(moved=True, valid_from__gt=day)
+        return super().lasting(day).filter(Q(moved=False) | Q(valid_from__lte=day))
 
     def period(self, pending: Version, day: date) -> tuple[date | None, date | None]:
         return max(day, REGISTERS[self.model].wanted_day(pending) or day), None

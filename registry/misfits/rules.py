@@ -142,9 +142,16 @@ class Rule:
         """Of those rows that do not fit. Its queries must not grow with the rows."""
         raise NotImplementedError
 
-    def sift(self, rows: QuerySet, day: date) -> set[int]:
-        """The keys of the rows that a home must read whole. It reads few columns, so that few writes renew it."""
-        return set(rows.order_by().values_list("pk", flat=True))
+    def sift(self, rows: QuerySet, day: date) -> Mapping[int, Sequence[Any]]:
+        """The keys of the rows that a home must read whole, each with what is already known of its misfits.
+
+        It reads few columns, so that few writes renew it.
+        """
+        return dict.fromkeys(rows.order_by().values_list("pk", flat=True), ())
+
+    def sifted_misfits(self, rows: Sequence[Any], day: date, sifted: Mapping[int, Sequence[Any]]) -> Iterable[Misfit]:
+        """As `misfits`, of rows that `sift` has returned."""
+        return self.misfits(rows, day)
 
     def pages(self) -> Mapping[Any, str]:
         """The models whose pages show its mark, each with the lookup that leads there from a row."""

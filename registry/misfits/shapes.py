@@ -4,7 +4,7 @@ import re
 import unicodedata
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import date, timedelta
 from functools import reduce
 from operator import or_
@@ -16,7 +16,7 @@ from common.wareki import format_date
 from history.versions import in_force_on
 from registry.kinds import NOT_SENSITIVE, SENSITIVE_WORDS
 from registry.misfits.rules import Cause
-from registry.misfits.sources import NOTICE, Reading, Source, Version
+from registry.misfits.sources import NOTICE, Entries, Reading, Source, Version
 
 _BETWEEN = re.compile(r"[\s、。.,;:・/()「」【】]+|および|及び|ならびに|並びに|または|又は")
 # A list's own number, as in 「1氏名2住所」. That of 「下4桁」 or 「第3号」 belongs to its item.
@@ -104,7 +104,9 @@ class Among(Shape):
         return self.source.exists(Exists(written.exclude(Q((self.of, OuterRef(self.of))))))
 
     def breaches(self, rows: Sequence[Version], reading: Reading) -> Iterator[Breach]:
-        found = reading.entries(self.source, rows, [self.of])
+        return self._dropped(rows, reading.entries(self.source, rows, [self.of]))
+
+    def _dropped(self, rows: Sequence[Version], found: Sequence[Entries]) -> Iterator[Breach]:
         had = self._had([version for entries in found for versions in entries for version in versions])
         for row, entries in zip(rows, found, strict=True):
             own = [item for name in self.columns for item in _items(_text(row, name, getattr(row, name)))]
@@ -160,14 +162,13 @@ class AmongAlsoAdded(Among):
         return super().suspects(day) | Q((f"{self.identity}__in", changed))
 
     def breaches(self, rows: Sequence[Version], reading: Reading) -> Iterator[Breach]:
-        dropped = {breach.row: breach for breach in super().breaches(rows, reading)}
+        found = reading.entries(self.source, rows, [self.of])
+        dropped = {breach.row: breach for breach in self._dropped(rows, found)}
         yield from dropped.values()
         recent = [row for row in rows if row not in dropped and row.valid_from > reading.day - self.recent]
         added = self._added(recent, reading) if recent else {}
-        if not added:
-            return
-        for row, entries in zip(added, reading.entries(self.source, list(added), [self.of]), strict=True):
-            for source in (versions[-1] for versions in entries):
+        for row, entries in zip(rows, found, strict=True):
+            for source in (versions[-1] for versions in entries if row in added):
                 present = _text(source, self.of, getattr(source, self.of))
                 if present.strip() and (missing := [item for item in added[row] if item not in present]):
                     where = f"{self.source.named(source)}の{_label(source, self.of)}"
@@ -259,10 +260,14 @@ class Implies(Shape):
 
     def suspects(self, day: date) -> Q:
         lasts = Q(valid_to=None) | Q(valid_to__gt=day)
-        signs = [
-            one.source.exists(one.condition, Q() if one.outlasts else lasts) if one.source else one.condition
-            for one in self.signs
-        ]
+        signs = []
+        for sign in self.signs:
+            if sign.source is None:
+                signs.append(sign.condition)
+            elif sign.outlasts:  # few entries give it, so `breaches` alone asks which of them still count
+                signs.append(replace(sign.source, condition=None).exists(sign.condition))
+            else:
+                signs.append(sign.source.exists(sign.condition, lasts))
         return ~Q((self.field, True)) & reduce(or_, signs)
 
     def breaches(self, rows: Sequence[Version], reading: Reading) -> Iterator[Breach]:

@@ -20,9 +20,11 @@ class Scope:
     departments  all of these together
     """
 
-    def __init__(self, year: int, today: date, only: Collection[int] | None = None) -> None:
+    def __init__(
+        self, year: int, today: date, only: Collection[int] | None = None, plan: SafeguardPlan | None = None
+    ) -> None:
         self.year, self.today, self.day = year, today, day_within(year, today)
-        self.plan = SafeguardPlan.objects.filter(fiscal_year=year).first() or SafeguardPlan(fiscal_year=year)
+        self.plan = plan or SafeguardPlan.objects.filter(fiscal_year=year).first() or SafeguardPlan(fiscal_year=year)
         self._only = only
 
     @cached_property

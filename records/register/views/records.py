@@ -61,7 +61,7 @@ def view_record(request: HttpRequest, kind: RecordKind, pk: int) -> HttpResponse
     record = next((version for version in versions.values() if has_day and version.in_force(asked.day)), versions[pk])
     marks = request.GET.get("changes") == "1"
     history = Story(versions.values())
-    entries = changes.entries([record])
+    entries = changes.entries([record]) if vars(record)["was_amended"] else []
     actions = [*actions_of(timeline_of(record)), "correct_record", "complete_record", "supervision", "record_contract"]
     allowed = rules.allowed(request.user, [*actions, "confirm_data_categories", *reversals.actions_of(record)], record)
     if record.is_superseded:

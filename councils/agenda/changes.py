@@ -3,6 +3,7 @@
 from collections.abc import Sequence
 from operator import attrgetter
 
+from common.repeated_reads import read_once, remember
 from councils.agenda import call_offs
 from councils.agenda.activities import newer_report
 from councils.agenda.agenda import Part, read
@@ -13,6 +14,7 @@ from records.models import Proposal
 from records.states import Status
 
 _LABELS = {"presenter": "説明担当課", "title": "件名", "proposal": "案件", "matter_keys": "対象の業務"}
+_agenda = read_once(read)
 
 
 def outdated_fields(meeting: Meeting, parts: Sequence[Part] | None = None) -> list[tuple[AgendaItem, str, str]]:
@@ -22,7 +24,14 @@ def outdated_fields(meeting: Meeting, parts: Sequence[Part] | None = None) -> li
     """
     if meeting.status not in (MeetingStatus.PREPARING, MeetingStatus.CONVENED):
         return []
-    items = [line.item for part in (read(meeting) if parts is None else parts) for line in part.lines]
+    if parts is None:
+        parts = _agenda(meeting)
+    remember(_agenda, parts, meeting)
+    return _outdated_fields(meeting, tuple(line.item for part in parts for line in part.lines))
+
+
+@read_once
+def _outdated_fields(meeting: Meeting, items: tuple[AgendaItem, ...]) -> list[tuple[AgendaItem, str, str]]:
     keys = [item.proposal.pk for item in items if item.proposal]
     present = dict(Proposal.objects.filter(pk__in=keys).values_list("pk", "department__name"))
     former = set(Proposal.history.filter(id__in=keys).values_list("id", "title", "department__name"))

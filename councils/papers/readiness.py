@@ -6,6 +6,7 @@ from django.db.models import OuterRef, Subquery
 from django.urls import reverse
 from django.utils import timezone
 
+from common.repeated_reads import read_once
 from common.wareki import format_date
 from councils.agenda.agenda import Line, Part, fullwidth
 from councils.agenda.changes import agenda_changes
@@ -33,8 +34,7 @@ _COMING = {Answer.COMING, Answer.LATE}
 def remarks(meeting: Meeting, parts: Sequence[Part]) -> list[Obstacle]:
     """All that is missing, the meeting itself first; `parts` is its agenda as read. Statements do not grow with it."""
     needed, quorum_words = quorum_shown(meeting)
-    rows = meeting.papers.filter(is_removed=False).select_related("paper__proposal", "item")
-    papers = list(rows.annotate(empty_attachment=_empty_attachment()))
+    papers = _papers(meeting)
     return [
         *missing_words(meeting, parts),
         *without_rule(meeting, quorum_words),
@@ -48,19 +48,31 @@ def remarks(meeting: Meeting, parts: Sequence[Part]) -> list[Obstacle]:
         *without_paper(parts),
         *unfinished_papers(papers),
         *_without_attachment(papers),
-        *held_files(meeting, papers),
+        *_held_files(meeting),
     ]
+
+
+@read_once
+def _papers(meeting: Meeting) -> list[MeetingPaper]:
+    rows = meeting.papers.filter(is_removed=False).select_related("paper__proposal", "item")
+    return list(rows.annotate(empty_attachment=_empty_attachment()))
+
+
+@read_once
+def _held_files(meeting: Meeting) -> list[Obstacle]:
+    return list(held_files(meeting, _papers(meeting)))
 
 
 def distribution_obstacles(
     meeting: Meeting, parts: Sequence[Part], paper: MeetingPaper | None = None, papers: Sequence[MeetingPaper] = ()
 ) -> list[Obstacle]:
     """What is missing or a draft: of the one `paper`, else of the whole packet; `papers`: all, if read already."""
-    rows = meeting.papers.filter(is_removed=False).select_related("paper__proposal", "item")
     missing = [] if paper else [remark for remark in without_paper(parts) if not remark.is_advice]
     if papers and not paper:
         return [*missing, *unfinished_papers(papers), *held_files(meeting, with_uploads(papers))]
-    papers = list(rows.filter(pk=paper.pk) if paper else rows)
+    if paper is None:
+        return [*missing, *unfinished_papers(_papers(meeting)), *_held_files(meeting)]
+    papers = list(meeting.papers.filter(is_removed=False, pk=paper.pk).select_related("paper__proposal", "item"))
     return [*missing, *unfinished_papers(papers), *held_files(meeting, papers)]
 
 

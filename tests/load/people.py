@@ -27,6 +27,7 @@ from lxml import html
 
 from tests.load import PAPER, PASSWORD, REQUESTS, username
 from tests.load.forms import answer, primary_button
+from tests.load.timings import by_period
 from tests.load.work import Work, never_done
 
 ARRIVING = 0.2  # of the time: everybody has come by then
@@ -337,9 +338,16 @@ def main() -> None:
     environment = Environment(user_classes=[person], host=address, events=events, stop_timeout=FINISHING)
     runner = environment.create_local_runner()
     before = psutil.cpu_times(), time.process_time()
+    started, timings = time.monotonic(), []
+
+    @environment.events.request.add_listener
+    def note(response_time: float, **_: Any) -> None:
+        timings.append((time.monotonic() - started, response_time))
+
     if is_once:
         work_once(runner, people, minutes)
     compared = [] if is_once else work(environment, people, minutes, int(sys.argv[4]), folder)
+    compared += by_period(timings)
     compared.append(processor_use(*before, environment.stats.total.num_requests))
     runner.quit()
     print("\n".join([*table(environment), *compared, "、".join(f"{one.value} {done[one]}回" for one in Work)]))

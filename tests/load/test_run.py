@@ -6,12 +6,20 @@ import subprocess
 import pytest
 from django.conf import settings
 
+from tests.load.timings import by_period
 from tests.load.work import Work, never_done
 
 
 def test_a_kind_of_work_that_never_ran_is_named():
     assert never_done(dict.fromkeys(Work, 1)) == []
     assert never_done(dict.fromkeys(Work, 1) | {Work.EDIT: 0}) == ["一度も実行されなかった作業: 記録票の編集と保存"]
+
+
+def test_the_first_minute_is_told_apart_from_the_rest():
+    assert by_period([(1, 3000), (59, 3000), (60, 100), (200, 100), (300, 100)]) == [
+        "最初の1分: 2回、中央値 3000ミリ秒、95％点 3000ミリ秒",
+        "その後: 3回、中央値 100ミリ秒、95％点 100ミリ秒",
+    ]
 
 
 @pytest.mark.sweep

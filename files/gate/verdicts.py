@@ -94,14 +94,19 @@ def copy_name(stored: StoredFile) -> str:
 
 
 def _renew(inspection: FileInspection, stored: StoredFile, result: Result) -> None:
-    """What was withheld stays so, and a decision holds while the new findings allow it."""
+    """What was withheld stays so, and a decision holds while the new findings allow it.
+
+    Nobody has let a new finding pass, so a file that has not gone out needs another decision.
+    """
     stays_held = _must_stay_held(inspection, stored)
     if stays_held and not result.findings:
         return
     may_stay_online = stored.type == FileType.XLSX and (inspection.stays_online or not inspection.has_findings)
     news = {str(finding) for finding in set(result.findings) - set(inspection.concealed)}
+    sendings = [sent for sent in all_sent() if _is_same_upload(sent.stored, stored)] if news else []
+    needs_decision = inspection.clearance == Clearance.AS_IS and news and not sendings
     _take_result(inspection, stored, result)
-    if inspection.clearance not in inspection.possible_clearances:
+    if needs_decision or inspection.clearance not in inspection.possible_clearances:
         inspection.clearance = ""
         inspection.grounds = ""
     inspection.interim = ""
@@ -109,10 +114,8 @@ def _renew(inspection: FileInspection, stored: StoredFile, result: Result) -> No
         inspection.interim = Interim.COPY
     elif may_stay_online and Clearance.AS_IS in inspection.possible_clearances and is_online(stored):
         inspection.interim = Interim.ONLINE
-    if news:
-        sendings = [sent for sent in all_sent() if _is_same_upload(sent.stored, stored)]
-        exposures = [sent.exposure(sent.findings_that_left(inspection)) for sent in sendings]
-        add_to_review([exposure for exposure in exposures if news.intersection(exposure.findings)])
+    exposures = [sent.exposure(sent.findings_that_left(inspection)) for sent in sendings]
+    add_to_review([exposure for exposure in exposures if news.intersection(exposure.findings)])
 
 
 def _is_same_upload(one: StoredFile, other: StoredFile) -> bool:

@@ -106,6 +106,18 @@ def test_a_pdf_that_only_waited_for_a_decision_now_goes_out_as_its_copy(is_held_
     assert FileInspection.objects.get().is_held == is_held_by_a_person
 
 
+@pytest.mark.parametrize("finds_more", [True, False])
+def test_a_file_that_was_let_pass_and_is_not_out_needs_a_new_decision_on_a_new_finding(finds_more):
+    stored = store("記録.pdf", outside("hidden-layer.pdf"), actor=SYSTEM, purpose="council-papers")
+    earlier_verdict(stored)
+    run_review()
+    passed = {"clearance": "as_is", "grounds": "確認済み", "interim": "", "edition": EDITION - 1}
+    FileInspection.objects.get().store_as(SYSTEM, action="clear_file", **passed | (FOUND if finds_more else {}))
+    run_review()
+    inspection = FileInspection.objects.get()
+    assert (inspection.is_passed, inspection.grounds) == ((False, "") if finds_more else (True, "確認済み"))
+
+
 def test_copies_are_made_again_and_the_task_names_what_has_left_in_them(office):
     meeting = open_meeting()
     names = ["box-cairo.pdf", "box-layer-always-visible.pdf", "black-box-annotation.pdf", "associated-file.pdf"]

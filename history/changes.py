@@ -213,9 +213,14 @@ def _changes(before: Any, after: Any, names: "Names", without: Collection[str] =
         if hasattr(field, "changed_parts") and field.name not in without:  # one column that holds several fields
             changed += [Change(*part) for part in field.changed_parts(old or {}, new or {})]
         elif old != new and field.name not in UNREAD_FIELDS and field.name not in without and not field.primary_key:
-            label = after.instance_type.TRAIL_LABELS.get(field.name, field.verbose_name)
-            changed.append(Change(str(label), names.shown(field, old), names.shown(field, new)))
+            label = label_of(after.instance_type, field)
+            changed.append(Change(label, names.shown(field, old), names.shown(field, new)))
     return changed
+
+
+def label_of(model: Any, field: models.Field) -> str:
+    """Return the label that a change of `field` has."""
+    return str(model.TRAIL_LABELS.get(field.name, field.verbose_name))
 
 
 def words_between(history: Any, before: Mapping[str, Any], after: Mapping[str, Any]) -> list[Change]:

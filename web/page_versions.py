@@ -6,6 +6,7 @@ it costs no query and is never newer than what the page shows. Links are numbere
 
 from collections.abc import Callable, Collection, Iterable, Iterator
 from contextlib import contextmanager
+from typing import Any
 
 from django.apps import apps
 from django.core.signing import BadSignature, Signer
@@ -26,6 +27,7 @@ from organization.permissions.shown import SHOWN
 from web.routes import Route
 
 FIELD = "version_token"  # static/js/buffer.js expects a field that ends in "token" to differ each time
+IsKnown = Callable[[Any], bool]  # of a row's last history row: whether the user needs no telling of it
 
 
 def token(request: HttpRequest, path: str) -> str:
@@ -47,7 +49,9 @@ def _action(request: HttpRequest, route: Route | None) -> str:
     return route.name if route else page_action(request)
 
 
-def check(request: HttpRequest, rows: Iterable[Model], route: Route | None = None) -> None:
+def check(
+    request: HttpRequest, rows: Iterable[Model], route: Route | None = None, is_known: IsKnown = lambda entry: False
+) -> None:
     """Raise StalePage if `rows` or their parts differ from the version sent. What was changed back does not."""
     if not is_sent(request, route):
         return
@@ -63,7 +67,8 @@ def check(request: HttpRequest, rows: Iterable[Model], route: Route | None = Non
     for model, keys in with_parts(rows, parts).items():
         if (table := model.history.model._meta.db_table) in tables:  # type: ignore[attr-defined]
             written = set(newer.filter(table=table).values_list("row", flat=True))
-            found += _differences(model, keys, written, {part.name for part in parts if part.model is model})
+            parents = {part.name for part in parts if part.model is model}
+            found += _differences(model, keys, written, parents, is_known)
     if found:
         raise StalePage(found)
 
@@ -98,7 +103,7 @@ def _part(request: HttpRequest, name: str) -> Relation:
 
 
 def _differences(
-    model: type[Model], keys: Collection[int], written: set[int], parents: set[str]
+    model: type[Model], keys: Collection[int], written: set[int], parents: set[str], is_known: IsKnown
 ) -> Iterator[changes.Change]:
     """Of each row with a `written` history row: the last of these against the one before the first."""
     trail = model.history.order_by("history_id")  # type: ignore[attr-defined]
@@ -108,9 +113,9 @@ def _differences(
             after[entry.id] = entry
         elif entry.id not in after:
             before[entry.id] = entry
-    pairs = [(before.get(key), entry) for key, entry in after.items()]
+    pairs = [(before.get(key), entry) for key, entry in after.items() if not is_known(entry)]
     for (old, new), changed in zip(pairs, changes.between(pairs), strict=True):
-        fields = {str(field.verbose_name): field for field in new.tracked_fields}
+        fields = {changes.label_of(model, field): field for field in new.tracked_fields}
         shared_columns = [field for field in new.tracked_fields if hasattr(field, "changed_parts")]
         subject = new.instance.trail_subject + ("" if old else "（追加）")
         if old and len(keys) > 1 and not issubclass(model, HoldsSealed):

@@ -17,7 +17,7 @@ from file_register.interview.facts import Version
 from file_register.interview.shared_answers import visible_relatives
 from file_register.interview.steps import ACTIVITY, FILE, REPEATED, check_url, label_of, pages_of, steps_of, url_for
 from file_register.interview.views import VersionView
-from history import conflicts
+from history import conflicts, page_tokens
 from history.errors import DomainError
 from registry import impact_paper
 from registry.cells import views
@@ -100,7 +100,9 @@ class ReplyView(views.ReplyView):
         return cells.cell_url(self.object, self.comment.cell)
 
     def perform(self, form: BaseForm) -> None:
-        self.call_service(cell=self.comment.cell, comment=self.comment.pk, reply=form.cleaned_data["reply"])
+        is_released = page_tokens.FIELD not in self.request.POST
+        reply = form.cleaned_data["reply"]
+        self.call_service(cell=self.comment.cell, comment=self.comment.pk, reply=reply, may_replace=is_released)
 
 
 class ChangeView(VersionView):

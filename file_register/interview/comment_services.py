@@ -53,12 +53,15 @@ def return_filing(
 
 @transaction.atomic
 def reply_to_comment(
-    version: Version, *, cell: str, reply: str, actor: User, comment: int | None = None
+    version: Version, *, cell: str, reply: str, actor: User, comment: int | None = None, may_replace: bool = True
 ) -> CellComment:
-    """修正せずに回答, to `comment` or else the cell's last. Raises NotPermitted, and DomainError as `store_reply`."""
+    """修正せずに回答, to `comment` or else the cell's last. Raises NotPermitted, and DomainError as `store_reply`.
+
+    For a released caller it replaces an earlier reply.
+    """
     action = f"reply_on_{kind_of(version).code}"
     told = find_comment(locked(version, actor, action), cell, comment)
-    store_reply(told, reply=reply, actor=actor, action=action)
+    store_reply(told, reply=reply, actor=actor, action=action, may_replace=may_replace)
     return cast(CellComment, told)
 
 

@@ -14,6 +14,7 @@ _REVIEW = (*_PROPOSAL, "records.CheckAnswer.proposal", "records.Inquiry.proposal
 _FILING = (
     "registry.CollectingForm.version", "file_register.PersonalFileVersion.filed_with",
     "file_register.FileActivity.version", "file_register.FileCount.file",
+    "file_register.CellComment.activity_version", "file_register.CellComment.file_version",
 )  # fmt: skip
 _INCIDENT = ("incidents.IncidentDepartment.incident", "incidents.Quantity.incident")
 _STATEMENT = ("incidents.StatementSection.statement", "incidents.JointIncident.statement")

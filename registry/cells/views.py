@@ -12,6 +12,7 @@ from django.forms import BaseForm
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import render
 from django.urls import reverse
+from django.utils import timezone
 from django.utils.http import urlencode
 
 from common.views import go_to
@@ -25,9 +26,9 @@ from web.routes import Route
 
 
 def keep_typed(session: SessionBase, step_url: str, typed: dict[str, Any]) -> None:
-    """Remember what was chosen and typed for the review at `step_url`, until its step or its 差戻し is taken."""
+    """Remember what was chosen and typed for the review at `step_url`, until that review ends."""
     if typed:
-        session[f"review:{step_url}"] = typed
+        session[f"review:{step_url}"] = {"typed": typed, "at": timezone.now().isoformat()}
     else:
         session.pop(f"review:{step_url}", None)
 
@@ -90,7 +91,12 @@ class ReviewView(ServiceFormView):
 
     @property
     def kept(self) -> dict[str, Any]:
-        return dict(self.request.session.get(f"review:{self.step_url}", {}))
+        """Return what was typed in this review. A filing that has had another state since is in a new one."""
+        kept = self.request.session.get(f"review:{self.step_url}", {})
+        if "at" not in kept:
+            return {}
+        since = self.object.history.filter(history_date__gt=kept["at"])
+        return {} if since.exclude(status=self.object.status).exists() else dict(kept["typed"])
 
     @cached_property
     def review_form(self) -> ReviewForm:
@@ -137,11 +143,17 @@ class ReviewView(ServiceFormView):
         if button in ("cancel", "delete"):
             review.fields["comment"].disabled = True  # what is dropped is not checked
         self._keep_typed()
-        if review.is_valid():
-            with self.refusals_in(review):
+        with self.refusals_in(review):
+            # Whatever follows carries the present version, also another tab and a page with errors.
+            page_versions.check(request, self.get_shown_rows(), Route.of(self.step_url), self._is_own_comment)
+            if review.is_valid():
                 return self._go_on(button)
         context = self.get_context_data(stale_page=self.stale)
         return render(request, self.get_template_names()[0], context, status=409 if self.stale else 422)
+
+    def _is_own_comment(self, entry: Any) -> bool:
+        """The page that "back" brings is older than the comment that the user has just saved."""
+        return bool(getattr(entry, "written_by_id", None) == entry.history_user_id == self.user.pk)
 
     def _keep_typed(self) -> None:
         sent = self.get_form_class()(**super().get_form_kwargs())

@@ -1,10 +1,16 @@
 """審査 on the sheet, and an entry's own page: the same in all three registers."""
 
 import pytest
+from django.urls import reverse
 
+from file_register.interview.steps import url_for
+from history.writing import SYSTEM
 from organization.models import Role
+from records.sheets.kinds import LINKAGE
+from tests.ending import end_transaction
 from tests.organization.factories import person
-from tests.records.registers import REGISTERS, SOON
+from tests.records import factories as made
+from tests.records.registers import REGISTERS, SOON, Activity, File
 from tests.records.test_filings import cell, main_buttons, press
 from tests.visiting import Visitor, words_of
 from tests.writes import nothing_written, rolled_back
@@ -150,3 +156,58 @@ def test_an_entry_s_page_shows_the_sheet_of_a_day_and_marks_its_change_when_aske
     assert "所得" not in entry.clerk.open(f"{entry.page_url}?as_of=H2.4.1").root.xpath("string(//*[@class='desk'])")
     wrong = entry.clerk.open(f"{entry.page_url}?as_of=R4.2.30")
     assert "令和4年2月30日という日はありません。" in wrong.response.text
+
+
+@pytest.mark.parametrize("button", ["cell", "return"])
+def test_no_button_renews_the_page_of_a_filing_that_has_changed(entry, office, button):
+    entry.hand_in()
+    end_transaction()
+    page = office.open(entry.url("accept"))
+    entry.draft.refresh_from_db()
+    entry.draft.store_as(SYSTEM, action="load_demo", purpose="見ていない目的")
+    end_transaction()
+    stale = open_comment(office, page, "items") if button == "cell" else press(office, page, "差戻し")
+    assert (stale.status, "見ていない目的" in stale.response.text) == (409, True)
+    assert open_comment(office, stale, "items").status == 200
+
+
+def test_a_colleague_s_unseen_comment_holds_the_step_back(entry, office):
+    entry.hand_in()
+    end_transaction()
+    page = office.open(entry.url("accept"))
+    commented(Visitor(person(Role.OFFICE)), entry.url("accept"))
+    stale = press(office, page, entry.accept_label)
+    assert (stale.status, COMMENT in stale.response.text) == (409, True)
+
+
+def test_what_was_typed_ends_with_the_review_that_a_colleague_ends(entry, office):
+    entry.hand_in()
+    open_comment(office, office.open(entry.url("accept")), "items", return_reason=REASON)
+    colleague = Visitor(person(Role.OFFICE))
+    press(colleague, colleague.open(entry.url("accept")), "差戻し", return_reason="別の理由")
+    entry.hand_in()
+    assert typed_in(office.open(entry.url("accept")), "return_reason") == ""
+
+
+def test_a_stale_page_names_a_column_that_the_sheet_calls_otherwise(office):
+    proposal = made.submitted(LINKAGE)
+    end_transaction()
+    page = office.open(reverse("accept_proposal", args=[proposal.pk]))
+    made.the_record(proposal).store_as(SYSTEM, action="load_demo", provided_items="見ていない項目")
+    end_transaction()
+    stale = press(office, page, "受理")
+    assert [change.label.split("　")[-1] for change in stale.response.context["stale_page"].changes] == [
+        "提供する保有個人情報"
+    ]
+
+
+@pytest.mark.parametrize("register", [Activity, File])
+def test_a_page_never_replaces_a_reply_and_a_released_post_does(register, office):
+    entry = register()
+    entry.hand_in()
+    entry.released_return(office, COMMENT)
+    sheet = entry.clerk.open(entry.url("check"))
+    press(entry.clerk, sheet, "回答を保存", reply="先の回答")
+    assert press(entry.clerk, sheet, "回答を保存", reply="後の回答").status == 422
+    entry.clerk.client.post(url_for("reply_on", entry.draft, "purpose"), {"reply": "プログラムの回答"})
+    assert entry.draft.comments.get().reply == "プログラムの回答"

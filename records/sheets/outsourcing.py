@@ -5,6 +5,7 @@ from typing import Any
 
 from printing.cells import Values
 from records.sheets.brackets import shows_bracket
+from records.sheets.subcontracts import with_consent_labels
 from records.sheets.values import line_above, period_form
 
 CODE = "outsourcing-record"
@@ -18,7 +19,7 @@ def context(values: Values, layout: Mapping[str, Any], baseline: Values | None =
     continues_from, continuing_clause, items, media, volume, subcontracts, contract, protection, council_date,
     consultation_number (the figure alone), responsible. With `baseline` (the same keys) what differs is marked.
     """
-    form = period_form(values, layout, baseline)
+    form = period_form(with_consent_labels(values, layout), layout, baseline and with_consent_labels(baseline, layout))
     lines = ["period", "continues", *(["clause"] if values.get("continuing_clause") else [])]
     council = form.phrase_row("council_date", ["council"], ["council_date", "consultation_number"])
     rows = [

@@ -4,7 +4,7 @@ import re
 from collections.abc import Mapping
 from typing import Any
 
-from common.rows import Column, date_in
+from common.rows import date_in
 from common.wareki import PartialDate, format_date
 from printing.cells import Filler, Values
 from records.contracts.subcontract_consents import copied_consents
@@ -15,6 +15,7 @@ from records.sheets.brackets import bracket_values
 from records.sheets.grounds import ground_texts
 from records.sheets.kinds import OUT_OF_PURPOSE, PROVISION, is_judged_by_act, kind_of
 from records.sheets.legal_grounds import foreign_article
+from records.sheets.subcontracts import SubcontractsCell
 
 OPEN_END = "以降継続"
 _DECISION = ("council_date", "consultation_number")
@@ -142,19 +143,16 @@ def _period(record: WithPeriod) -> dict[str, str]:
     }
 
 
-def _subcontracts(record: OutsourcingVersion) -> str:
+def _subcontracts(record: OutsourcingVersion) -> SubcontractsCell:
     copied = copied_consents(record)
-    lines = [in_cell(record, "subcontracts")]
+    lines = [(in_cell(record, "subcontracts"), "")]
     for number, row in enumerate(record.subcontracts, start=1):
-        line = "　".join(filter(None, (_cell(column, row) for column in SUBCONTRACTS)))
+        words = [column.shown(row) for column in SUBCONTRACTS if not column.is_date]
+        day = on_paper(date_in(row, "permitted_on"))
         if row in copied:
-            line += "（前の契約での承諾）"
-        lines.append(f"{number}　{line}")
-    return "\n".join(filter(None, lines))
-
-
-def _cell(column: Column, row: Mapping[str, str]) -> str:
-    return on_paper(date_in(row, column.name)) if column.is_date else column.shown(row)
+            day += "（前の契約での承諾）"
+        lines.append(("　".join(filter(None, (str(number), *words))), day))
+    return SubcontractsCell.of(lines)
 
 
 def _media(record: OutsourcingVersion) -> str:
@@ -185,11 +183,13 @@ def _end(record: RecordVersion) -> dict[str, str]:
 
 def _first_start(record: RecordVersion) -> dict[str, str]:
     """Return what the line above a change says. One that begins its own period costs a query from the second on."""
-    if not record.is_change or record.is_end or not isinstance(record, WithPeriod):
+    if not isinstance(record, WithPeriod):
         return {}
     if record.period_began:
         day_field = "continues_from" if record.continues_from else "period_from"
         return {"period_began": on_paper(record.period_began).removesuffix(OPEN_END), "day_field": day_field}
+    if not record.is_change or record.is_end:
+        return {}
     kind = kind_of(record)
     first: Any = record.replaces
     if first.is_change or first.is_superseded:
@@ -220,10 +220,12 @@ def _as_printed(values: Values, layout: Mapping[str, Any]) -> dict[str, Any]:
 
 def line_above(form: Filler) -> str:
     """Return what marks an end or a change."""
+    if form.values.get("end"):
+        return str(form.values["end"])
     if form.values.get("change_day"):
         return f"（変更　{form.values['change_day']}）"
     if form.values.get("renewed_start") and has_change_line(form.wording):
         return f"（更新　当初の開始　{form.values['renewed_start']}）"
     if form.values.get("first_start"):
         return Filler(form.values, form.layout).fill(form.wording["phrases"].get("first_start", ""), box="first_start")
-    return str(form.values.get("end", ""))
+    return ""

@@ -13,7 +13,7 @@ from django.views.decorators.http import require_safe
 
 from common.fields import PartialDateFormField
 from common.views import go_to
-from common.wareki import PartialDate, format_date
+from common.wareki import PartialDate, Precision, format_date
 from history.approvals import approval_lines
 from organization import rules
 from organization.http import SignedInRequest
@@ -25,6 +25,13 @@ from registry.procedure.views import handed_on_message, links_to
 from web.editing import ServiceFormView
 from web.forms import ECHO, StepForm, text_box
 from web.menu import in_menu
+
+
+def _names_month(day: PartialDate) -> None:
+    if day.basis in (Precision.YEAR, Precision.FISCAL_YEAR):
+        raise forms.ValidationError(
+            "年や年度だけでは、日が決まりません。「令和9年6月」のように月まで入力してください。"
+        )
 
 
 class PlanChangeForm(StepForm):
@@ -69,7 +76,7 @@ class PlanChangeForm(StepForm):
         if plan.timeline.written_start(plan):
             help_text = "例：R9.4.1。日が未定の場合は「令和9年6月」のように入力します。その月の初日から効力が生じます。"
             self.fields["on"] = PartialDateFormField(
-                label="変更後の日", widget=forms.TextInput(ECHO), help_text=help_text
+                label="変更後の日", widget=forms.TextInput(ECHO), help_text=help_text, validators=[_names_month]
             )
         for name in ["on"] * calls_off + ["chosen"] * (not others):
             del self.fields[name]

@@ -12,6 +12,7 @@ from common.wareki import PartialDate, format_date
 from councils.papers import filing_summary
 from history.writing import SYSTEM
 from organization.models import Role
+from printing.models import SheetLayout
 from records.contracts.services import renewals
 from records.contracts.services.partners import create_partner
 from records.filings.links import question_url
@@ -21,6 +22,7 @@ from records.proposals.presenting import sheet_fragment
 from records.proposals.services import settling, steps
 from records.proposals.services.errors import RecordContradictory
 from records.register.services.amending import correct_record
+from records.register.services.record_ends import end_record
 from records.sheets.kinds import KINDS, LINKAGE, OUTSOURCING, kind_of
 from records.states import Route, Status
 from registry.coming import Plan
@@ -232,6 +234,8 @@ def test_a_coming_start_is_put_off_to_a_month_in_one_way(kind, field):
 
     form = press(clerk, question, "日付の変更")
     assert form.url == plan_url(Plan(record, SOON))
+    for year in (f"{month.year + 1}年", f"{month.year + 1}年度"):
+        assert "月まで入力" in " ".join(press(clerk, form, "申請", on=year, reason="延期").complaints())
     press(clerk, form, "申請", on=words, reason="延期")
     request = plans.approve_plan_change(PlanChange.objects.get(), actor=person(Role.HEAD, record.owner))
     plans.accept_plan_change(request, actor=SYSTEM)
@@ -266,3 +270,43 @@ def test_a_move_names_the_other_sheets_each_with_its_change_filled_in():
     moved = second.replaced_by.get()
     assert (moved.partner_address, moved.changed_on.start) == ("見本市新町1", SOON)
     assert [third.activity_name in words_of(link) for link in left(following)] == [True]
+
+
+def test_a_consent_s_day_is_labelled_on_the_sheets_submitted_since_the_layout_has_the_label():
+    layout = SheetLayout.objects.get(code=OUTSOURCING.sheet_code, valid_to=None)
+    wording = layout.wording
+    earlier = {name: text for name, text in wording["phrases"].items() if name != "permitted_on"}
+    layout.store_as(SYSTEM, action="load_demo", wording=wording | {"phrases": earlier})
+    rows = [{"name": "見本運送", "work": "配送", "permitted_on": "R5.5.10"}]
+    old = running(subcontracts=rows)
+    layout.store_as(SYSTEM, action="load_demo", wording=wording, revised_at=timezone.now())
+    assert "配送 令和5年5月10日" in printed(old)
+    draft, _ = change(old, "purpose", purpose="別の目的")
+    assert "配送 承諾日 令和5年5月10日" in printed(draft)
+    assert marked_for_the_council(draft) == {"purpose"}
+
+
+def ended(record):
+    last_day = SOON + timedelta(days=200)
+    proposal = end_record(record, title="終了", ends_on=last_day, reason="廃止のため", token=uuid4(), actor=SYSTEM)
+    return made.the_record(proposal)
+
+
+def test_the_end_of_a_changed_record_prints_the_period_as_the_change_does():
+    (changed,) = accept(change(running(), "purpose", purpose="別の目的")[0].proposal)
+    sheet = printed(ended(changed))
+    assert [words in sheet for words in ("令和5年6月1日以降継続", "（終了", "（変更")] == [True, True, False]
+
+
+@pytest.mark.parametrize(("kind", "field"), [(LINKAGE, "linked_on"), (OUTSOURCING, "continues_from")], ids=["l", "o"])
+@pytest.mark.parametrize("is_end", [False, True])
+def test_a_moved_start_reaches_the_sheets_that_are_not_in_force(kind, field, is_end):
+    record = running(kind, **{field: PartialDate.of(SOON)})
+    later = ended(record) if is_end else change(record, "purpose", SOON + timedelta(days=100), purpose="別の目的")[0]
+    clerk = clerk_of(record.proposal)
+    day = SOON + timedelta(days=20)
+    press(clerk, clerk.open(plan_url(Plan(record, SOON))), "申請", on=str(day), reason="延期")
+    request = plans.approve_plan_change(PlanChange.objects.get(), actor=person(Role.HEAD, record.owner))
+    plans.accept_plan_change(request, actor=SYSTEM)
+    sheet = printed(made.the_record(later.proposal))
+    assert (format_date(day) in sheet, format_date(SOON) in sheet) == (True, False)

@@ -294,7 +294,9 @@ class Sheets(Timeline):
             store(one, write, lock=one.lock + 1, **last_days)
         later = [version for version in others if version.valid_from > old]
         self._move_repeated(later, old, plan.as_written(on), write)
-        if not sheet.valid_from and sheet.replaces:
+        if sheet.valid_from:
+            self._move_followers(plan, on, last_days, write)
+        elif sheet.replaces:
             validity.require_room(on, sheet.replaces)
 
     def _rewrite_start(self, version: Version, plan: Plan, on: date) -> None:
@@ -309,6 +311,18 @@ class Sheets(Timeline):
             for version in later:
                 if getattr(version, name, BLANK).start == old:
                     store(version, write, **{name: on})
+
+    def _move_followers(self, plan: Plan, on: date, last_days: dict[str, PartialDate], write: Write) -> None:
+        """So do the changes that are not accepted yet. An end repeats its sheet's whole period."""
+        followers = self.versions(plan.version).filter(valid_from=None, replaces__valid_from__gte=on)
+        for one in followers.filter(is_called_off=False).exclude(status=Status.REJECTED):
+            is_copy = one.is_end and one.replaces.valid_from == on
+            names = (*START_FIELDS, *_REPEATED_STARTS) if is_copy else _REPEATED_STARTS
+            days = {name: plan.as_written(on) for name in names if getattr(one, name, BLANK).start == plan.day}
+            if is_copy:
+                days |= last_days
+            if days:
+                store(one, write, lock=one.lock + 1, **days)
 
     def call_off(self, plan: Plan, write: Write) -> None:
         if plan.is_end:

@@ -5,21 +5,14 @@ from typing import Any
 from django.forms import BaseForm, ModelForm, modelform_factory
 
 from records.models import RecordVersion
-from records.sheets.forms.by_kind import FORMS
-from records.sheets.kinds import kind_of
-
-
-def form_data(record: RecordVersion) -> dict[str, Any]:
-    """All the fields of a record's form."""
-    return _sent(FORMS[kind_of(record).code](instance=record))
 
 
 def admin_form_data(record: RecordVersion) -> dict[str, Any]:
     """The fields of the plain admin's change page."""
     form: type[ModelForm] = modelform_factory(type(record), fields="__all__")
-    return _sent(form(instance=record))
+    return as_sent(form(instance=record))
 
 
-def _sent(form: BaseForm) -> dict[str, Any]:
+def as_sent(form: BaseForm) -> dict[str, Any]:
     values = {bound.html_name: bound.value() for bound in form}
     return {name: value for name, value in values.items() if value is not None and value is not False}

@@ -188,10 +188,8 @@ def _answerable(user: User, records: Iterable[RecordVersion]) -> set[int]:
     return set(rules.permitted(rows, user, "confirm_provision").values_list("pk", flat=True))
 
 
-def sheet_fragment(
-    record: RecordVersion, values: Any = None, *, marks_changes: bool = False, on_paper: bool = False
-) -> SafeString:
-    """The official sheet of a record as HTML, from its own values or from those being typed.
+def sheet_fragment(record: RecordVersion, *, marks_changes: bool = False, on_paper: bool = False) -> SafeString:
+    """The official sheet of a record as HTML.
 
     With `marks_changes` what a 変更 changes is bold and underlined, and the sheet says from which contents.
     """
@@ -199,9 +197,7 @@ def sheet_fragment(
     layout = sheets.layout_for(sheet, record, today=timezone.localdate())
     baseline = baseline_of(record) if marks_changes else None
     mark = sheet.standing(record, timezone.localdate()) if on_paper else ""
-    return sheets.render_fragment(
-        sheet, sheet.values(record) if values is None else values, layout, baseline, standing=mark
-    )
+    return sheets.render_fragment(sheet, sheet.values(record), layout, baseline, standing=mark)
 
 
 def baseline_of(record: RecordVersion) -> Mapping[str, Any] | None:

@@ -84,7 +84,7 @@ def after_saving(user: User, record: RecordVersion) -> str:
     later = records[records.index(record) + 1 :]
     unfinished = [one for one in later if one in commented or missing_fields(one) or is_untouched(one)]
     if unfinished := unfinished or [one for one in records if missing_fields(one)]:
-        return editor_url(unfinished[0])
+        return part_url(unfinished[0])
     return hand_on_url(user, proposal, records)
 
 

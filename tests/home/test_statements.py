@@ -13,7 +13,6 @@ from django.utils import timezone
 from pytest_django import DjangoDbBlocker
 
 from bench import incidents, requests, rows
-from bench.forms import form_data
 from bench.pages import rows_a_page
 from bench.rows import BenchWard
 from bench.timing import sql_kilobytes, statements
@@ -30,6 +29,7 @@ from records.states import Status
 from search.writing import renew_waiting
 from tests.ending import end_transaction
 from tests.file_register.factories import registered_file
+from tests.records.form_data import form_data
 from tests.wards import standing_ward
 
 LIST, SEARCH, PAGE, SAVE = 7, 8, 16, 18

@@ -3,7 +3,6 @@
 import pytest
 from django.urls import reverse
 
-from bench.forms import form_data
 from history.writing import SYSTEM
 from organization.models import Role
 from organization.rules import NotPermitted
@@ -29,6 +28,7 @@ from tests.records.factories import (
     the_record,
     token,
 )
+from tests.records.form_data import form_data
 from tests.records.paper_factories import TEXTS, layout, paper_draft, texts_of
 from tests.records.survey_factories import opened, record_in_force, submitted_sheet
 from tests.registry.factories import registered_activity

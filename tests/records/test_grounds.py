@@ -5,7 +5,6 @@ from datetime import date
 import pytest
 from django.urls import reverse
 
-from bench.forms import form_data
 from history.writing import SYSTEM
 from organization.models import Role
 from records.filings.links import question_url
@@ -21,6 +20,7 @@ from records.review.services.remarks import remarks
 from records.sheets.kinds import OUT_OF_PURPOSE, PROVISION
 from tests.organization.factories import DepartmentFactory, OrganFactory, person
 from tests.records.factories import UNDER_THE_ACT, accepted_under_the_act, draft, migrated, the_record
+from tests.records.form_data import form_data
 
 pytestmark = pytest.mark.django_db
 STARTS = [date(2023, 4, 1), date(2026, 10, 1)]

@@ -82,7 +82,7 @@ class OutsourcingForm(PeriodForm, RecordForm):
             choices=[(code, choice.label) for code, choice in question.choices.items()],
             required=False,
             initial=next(iter(question.answer(self.instance)), ""),
-            widget=forms.RadioSelect({"class": "boxes-v", "data-box": "partner"}),
+            widget=forms.RadioSelect({"class": "boxes-v"}),
             help_text=question.example,
         )
         self.optional_notes = self.optional_notes | {"contractor": "名称を変更した場合"}

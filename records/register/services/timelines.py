@@ -315,14 +315,14 @@ class Sheets(Timeline):
     def _move_followers(self, plan: Plan, on: date, last_days: dict[str, PartialDate], write: Write) -> None:
         """So do the changes that are not accepted yet. An end repeats its sheet's whole period."""
         followers = self.versions(plan.version).filter(valid_from=None, replaces__valid_from__gte=on)
-        for one in followers.filter(is_called_off=False).exclude(status=Status.REJECTED):
-            is_copy = one.is_end and one.replaces.valid_from == on
+        for follower in followers.filter(is_called_off=False).exclude(status=Status.REJECTED):
+            is_copy = follower.is_end and follower.replaces.valid_from == on
             names = (*START_FIELDS, *_REPEATED_STARTS) if is_copy else _REPEATED_STARTS
-            days = {name: plan.as_written(on) for name in names if getattr(one, name, BLANK).start == plan.day}
+            days = {name: plan.as_written(on) for name in names if getattr(follower, name, BLANK).start == plan.day}
             if is_copy:
                 days |= last_days
             if days:
-                store(one, write, lock=one.lock + 1, **days)
+                store(follower, write, lock=follower.lock + 1, **days)
 
     def call_off(self, plan: Plan, write: Write) -> None:
         if plan.is_end:

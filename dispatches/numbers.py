@@ -18,10 +18,12 @@ def last_number_note(desk: str, organ: str) -> str:
         if kind.desk == desk:
             is_typed |= kind.with_typed_number()
     is_used = Q(status__in=OUT) | Q(approval__in=SUBMITTED)
-    last = Dispatch.objects.filter(is_typed, is_used, organ=organ).exclude(number="").order_by("paper_day", "pk").last()
+    has_number = ~Q(number="") | (~Q(private_number="") & Q(key__erased_at=None))
+    used = Dispatch.objects.filter(is_typed, is_used, has_number, organ=organ)
+    last = used.select_related("key").order_by("paper_day", "pk").last()
     if last is None:
         return ""
-    return f"前回は、{last.number}（{format_date(last.paper_day)}）です。"
+    return f"前回は、{last.shown_number}（{format_date(last.paper_day)}）です。"
 
 
 def show_last_number(form: forms.BaseForm, name: str, kind: PaperKind, row: Model) -> None:

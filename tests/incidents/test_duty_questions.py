@@ -126,3 +126,11 @@ def test_persons_count_as_told_only_when_the_user_says_so(officer):
     desk.click("追加", status=422, told_on=str(TODAY), persons="2")
     desk.click("追加", reach="uncounted")
     assert incident.tellings.get().reach == ""
+
+
+def test_the_page_by_heads_stores_what_it_says_of_the_my_number_act(officer):
+    incident = known(str(TODAY), figures="150名分", **CLEAR)
+    desk = DeskUser(officer)
+    desk.page = desk.open(reverse("answer_duties", args=[incident.pk]))
+    desk.click("この判定で確定", **{f"reply_rule43-{number}": "yes" if number == 4 else "no" for number in range(1, 5)})
+    assert duties_of(Incident.objects.get(), TODAY).unsettled == []

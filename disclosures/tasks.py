@@ -48,7 +48,7 @@ from organization.permissions.disclosures import DISCLOSURES
 from web.steps import Step, awaited, current
 from web.tasks import Calendar, Due, Priority, Task, TaskSource, register
 from web.tasks.arrivals import last_of, latest
-from web.tasks.keys import paper_key
+from web.tasks.keys import approval_key, paper_key
 from web.tasks.sources import WEEK
 
 _AFTER_THE_NOTICE = (EXECUTE, REFUND, DONE, "fee", "remedy", "appeal")
@@ -93,6 +93,13 @@ def _paper_button(case: DisclosureRequest, step: str | None = None) -> dict[str,
             button = "送付を登録" if one.stage == Status.ISSUED else "発出"
             return {"button": button, "step_url": url, "key": paper_key(one.dispatch_key)}
     return {}
+
+
+def _approvals(case: DisclosureRequest) -> list[str]:
+    """Return the keys of the awaited approvals of those letters that must leave by the decision's deadline."""
+    in_time = (LetterKind.DECISION, LetterKind.EXTENSION, LetterKind.MASS)
+    letters = [letter for letter in related_rows.every(case, "letters") if letter.kind in in_time]
+    return [approval_key(letter.dispatch_key) for letter in letters if letter.stage == Approval.REQUESTED]
 
 
 def _as_wait(task: Task, wait: RequestWait, today: date) -> Task:
@@ -164,7 +171,7 @@ class RequestsToDecide(OnOfficeDays):
         ]
         related_rows.prefetch(partly_decided, "applications", "payments")
         may = {action for action in DISCLOSURES if rules.may_in_state(self.user, action, RequestStatus.OPEN)}
-        return [self._task(case, may) for case in items]
+        return [replace(self._task(case, may), approvals=_approvals(case)) for case in items]
 
     def _task(self, case: DisclosureRequest, may: set[str]) -> Task:
         term = f"期限は{STATUTORY_MAXIMUM}の日数で計算しています。" if case.due_on and case.is_statutory_maximum else ""

@@ -12,7 +12,7 @@ from dispatches.models import HAS_LAPSED, IN_FORCE, LAPSED, Approval, ApprovalPo
 from dispatches.register import marks_of
 from organization.models import Role
 from web.tasks import Priority, Task, TaskSource, register
-from web.tasks.keys import case_key, paper_key
+from web.tasks.keys import approval_key, case_key, paper_key
 
 _VERBS = {
     "書類を確認": "書類を見直す",
@@ -59,7 +59,9 @@ class PapersToApprove(Dispatches):
     def task_of(self, row: Dispatch, mark: str) -> Task:
         parts = [mark, f"起案：{row.requested_by}" if row.requested_by else "", "発出済（事後決裁）" * row.is_in_force]
         url = row.paper_kind.desk_url(row) or reverse("approve_dispatch", args=[row.pk])
-        return Task(row.title, url, "　".join(filter(None, parts)), ("awaiting_head", "決裁待ち"))
+        return Task(
+            row.title, url, "　".join(filter(None, parts)), ("awaiting_head", "決裁待ち"), key=approval_key(row.pk)
+        )
 
 
 @register

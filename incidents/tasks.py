@@ -116,6 +116,19 @@ class IncidentsToClose(Incidents):
     is_last_step = True
     has_further_steps = True
 
+    def read(self, rows: QuerySet) -> QuerySet:
+        answers = DutyAnswer.objects.filter(incident=OuterRef("pk"), reply=DutyReply.YES)
+        return super().read(rows.annotate(is_reportable=Exists(answers)))
+
+    def tasks(self, items: list[Any]) -> list[Task]:
+        shared_duties(self, [case for case in items if case.is_reportable])
+        return super().tasks(items)
+
+    def task(self, row: Any) -> Task:
+        """The closing comes after the 確報, whose deadline may lie beyond the days allowed here."""
+        deadlines = shared_duties(self, [row])[row].deadlines if row.is_reportable else ()
+        return replace(super().task(row), not_before=max((deadline.last for deadline in deadlines), default=None))
+
 
 @register
 class DraftsLeft(Incidents):

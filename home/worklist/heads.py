@@ -75,3 +75,19 @@ def as_seen_by_office_head(row: Row) -> Row:
     verb = f"{row.task.duty}の状況を確認する" if row.task.duty else "担当者に状況を確認する"
     task = replace(row.task, verb=verb, detail=detail, button="状況を確認", step_url="")
     return row._replace(task=task)
+
+
+def with_approvals_for_duties(rows: list[Row]) -> list[Row]:
+    """A watched duty whose paper waits for the head is the head's own task: the approval takes its place and day."""
+    own_keys = {row.task.key for row in rows if not is_watched(row.source)}
+    duties = {key: row for row in rows if is_watched(row.source) for key in row.task.approvals if key in own_keys}
+    others = [row for row in rows if not (is_watched(row.source) and duties.keys() & row.task.approvals)]
+    return [_for_duty(row, duties[row.task.key]) if row.task.key in duties else row for row in others]
+
+
+def _for_duty(approval: Row, duty: Row) -> Row:
+    task = replace(approval.task, duty=duty.task.duty)
+    if duty.task.countdown is None or duty.days > approval.days:
+        return approval._replace(task=task)
+    task = replace(task, day=duty.task.day, countdown=duty.task.countdown)
+    return approval._replace(task=task, days=duty.days, target=None)

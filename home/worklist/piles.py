@@ -9,6 +9,7 @@ from urllib.parse import urlencode
 
 from django.urls import reverse
 
+from home.worklist.heads import with_approvals_for_duties
 from home.worklist.rows import Row, Tier, urgency
 from web.tasks import Priority, TaskSource
 from web.tasks.sources import MANY
@@ -104,7 +105,7 @@ def pile_of(batches: Sequence[Batch], room: int) -> Pile:
         else:
             rest[batch.source] += len(batch.unread)
     for of_case in by_case.values():
-        rows += _case_rows(of_case)
+        rows += _case_rows(with_approvals_for_duties(of_case))
     return _cut_short(rows, rest, room)
 
 

@@ -114,6 +114,7 @@ def row_for(source: TaskSource, task: Task, rank: int) -> Row:
     target = task.target or _target(source, task)
     if target is None:
         return Row(source, task, rank, source.assumed_days, None)
+    target = max(target, task.not_before or target)
     return Row(source, task, rank, (target - source.day).days, target)
 
 

@@ -11,9 +11,10 @@ from incidents.audiences.accounts import PUBLIC
 from incidents.audiences.messages import logs_of
 from incidents.audiences.updates import Update, updates_of, watched
 from incidents.cases.rechecks import to_judge
+from incidents.duties.approvals import awaited_approvals
 from incidents.duties.standing import Duties
 from incidents.duties.tasks import report_task, shared_duties
-from incidents.models import Audience, Incident
+from incidents.models import LEAK_REPORTS, Audience, Incident, StatementKind
 from web.tasks import Priority, Task, TaskSource, register
 from web.tasks.arrivals import last_written
 
@@ -74,7 +75,9 @@ class UpdatesOwed(TaskSource):
         titles = "、".join(update.title for update in row.updates)
         labels = "、".join(dict.fromkeys(change.label for update in row.updates for change in update.changes))
         fields = {"step_url": reverse("waive_update", args=[row.incident.pk])} | row.words
-        return self.line(row.incident, detail=f"{titles}（変更：{labels}）", **fields)
+        law = row.updates[0].law
+        approvals = awaited_approvals(self, row.incident, LEAK_REPORTS if law else [StatementKind.NOTICE], law)
+        return self.line(row.incident, detail=f"{titles}（変更：{labels}）", approvals=approvals, **fields)
 
 
 def _legal_words(update: Update, duties: Duties) -> dict[str, str]:

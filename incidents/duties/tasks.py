@@ -1,6 +1,6 @@
 """The tasks for an incident's legal duties: its judgement, each report to the Commission, and the notice."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Collection, Iterator, Sequence
 from dataclasses import replace
 from datetime import date, timedelta
 from typing import Any, NamedTuple
@@ -12,10 +12,11 @@ from common.leaks import Law
 from incidents.audiences.messages import COMMISSION
 from incidents.cases.narrowing import TO_REPORT
 from incidents.cases.rechecks import to_judge
+from incidents.duties.approvals import awaited_approvals
 from incidents.duties.clocks import Deadline
 from incidents.duties.standing import Duties, duties_of_all, may_owe
 from incidents.duties.steps import judgement_url, needs_review, wait_for_facts
-from incidents.models import Incident, IncidentStatus, StatementKind
+from incidents.models import LEAK_REPORTS, Incident, IncidentStatus, StatementKind
 from incidents.plain.conditions import looks_plain
 from organization.models import Role
 from web.tasks import Calendar, Due, Task, TaskSource, department_names, register
@@ -114,21 +115,25 @@ class ReportsOwed(TaskSource):
             if deadline.kind == StatementKind.PROMPT and needs_review(duties):  # new answers would void the paper
                 words |= {"verb": f"再判定して{words['verb']}", "button": "再判定"}
             task = self._task(case, f"{deadline.law} {deadline.kind}", details, day=deadline.last, **words)
-            yield Owed(case, duties, task, [deadline])
+            yield Owed(case, duties, self._by_paper(task, case, [deadline.kind], deadline.law), [deadline])
         if duties.lacks_guideline_report:
             words = report_task("漏えい等報告", Law.MY_NUMBER, duties)
             details = [f"{COMMISSION}への特定個人情報の漏えい等報告"]
-            yield Owed(case, duties, self._task(case, "guideline", details, since=case.filed_on, **words))
+            task = self._task(case, "guideline", details, since=case.filed_on, **words)
+            yield Owed(case, duties, self._by_paper(task, case, LEAK_REPORTS, Law.MY_NUMBER))
         for follow_up in duties.follow_ups:
             words = report_task(follow_up.label, follow_up.law, duties)
             details = [f"{COMMISSION}への{follow_up.label}（{follow_up.words}）"]
             task = self._task(case, f"{follow_up.law} further", details, since=_changed_on(case), **words)
-            yield Owed(case, duties, task)
+            yield Owed(case, duties, self._by_paper(task, case, [follow_up.kind], follow_up.law))
         if duties.notice.is_open:
             left = duties.notice.groups.gap
             details = [f"本人への通知{left and f'（{left}）'}"]
             task = self._task(case, "notice", details, verb="本人に通知する", duty="本人への通知", is_undated=True)
-            yield Owed(case, duties, task)
+            yield Owed(case, duties, self._by_paper(task, case, [StatementKind.NOTICE]))
+
+    def _by_paper(self, task: Task, case: Incident, kinds: Collection[str], law: str = "") -> Task:
+        return replace(task, approvals=awaited_approvals(self, case, kinds, law))
 
     def _preliminary(self, case: Incident, duties: Duties, step: dict[str, str]) -> Owed:
         """It has the day of the next report, and stands for the reports while they are not known to be owed."""

@@ -362,3 +362,10 @@ def test_the_empty_number_has_the_last_one_beside_it(desk):
     assert "前回は、" not in desk.clerk.get(other.get_absolute_url()).text
     press(desk.clerk, desk.case, **SUBMIT, **BLANKS, kind="full")
     assert "前回は、8総第1号" in desk.clerk.get(other.get_absolute_url()).text
+
+
+def test_the_approval_of_a_decision_is_due_no_later_than_the_decision(desk):
+    press(desk.clerk, desk.case, **SUBMIT | BLANKS)
+    again(desk.case).store_as(SYSTEM, action="load_demo", due_on=TODAY)
+    (row,) = inbox_of(desk.people.head, TODAY).own.rows
+    assert (row.task.verb, row.days, row.following) == ("書類を決裁する", 0, [])

@@ -7,11 +7,14 @@ from django.urls import reverse
 from lxml import html
 
 from history.writing import SYSTEM
+from home.inbox import inbox_of
 from incidents.cases.services.reporting import cancel_incident, close_incident
 from incidents.models import Incident, Measure, StatementKind
+from tests.dispatches import desk as approval
 from tests.incidents.factories import answered, known, sent
 from tests.incidents.test_audiences import FACTS, FINAL, LETTER, change, record_call, told_to_all
 from tests.incidents.test_desk import TODAY, _people, leak
+from tests.incidents.test_statements import complete, drafted
 from tests.incidents.test_steps import CLEAR
 from tests.upgrade.finishing import words
 from tests.wards import shared
@@ -105,3 +108,23 @@ def test_a_further_report_on_the_count_and_a_withdrawal_have_their_rows(people):
     cancel_incident(Incident.objects.get(), reason="漏えいではなかったため", actor=SYSTEM)
     assert "取下げを提出する" in in_view(office, incident)
     assert list(in_view(head, incident)) == ["取下げの状況を確認する"]
+
+
+def test_the_closing_is_not_due_before_the_final_report(people):
+    incident = answered(known_since(0, is_wrongful=True), TODAY, rule43_3="yes")
+    sent(incident, PROMPT, TODAY, "act")
+    record_call(people[0], incident, persons=150)
+    rows = inbox_of(approval.office().clerk, TODAY + timedelta(days=38)).own.rows
+    deeds = {deed.task.verb: deed for row in rows for deed in (row, *row.following)}
+    assert deeds["事故の対応を進めて終了する"].day == deeds["確報を提出する"].task.day
+
+
+def test_a_paper_that_waits_for_the_head_is_the_heads_task_by_its_legal_day(people):
+    approval.choose()
+    desk = approval.office()
+    incident = answered(known_since(6), TODAY, rule43_4="yes")
+    for kind, law in ((PROMPT, "act"), (LETTER, "")):
+        approval.submitted(complete(drafted(incident, kind, law, TODAY)), desk)
+    report, notice = inbox_of(desk.head, TODAY).own.rows
+    assert {deed.task.verb for row in (report, notice) for deed in (row, *row.following)} == {"書類を決裁する"}
+    assert ("速報" in report.task.title, report.days, notice.days > 0) == (True, -2, True)

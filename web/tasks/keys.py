@@ -21,3 +21,8 @@ def case_key_of(row: Model, field: str = "pk") -> str:
 def paper_key(dispatch: int) -> str:
     """Return the key of the task to issue or send a paper, which its case's source may name too."""
     return f"paper:{dispatch}"
+
+
+def approval_key(dispatch: int) -> str:
+    """Return the key of the task to approve a paper."""
+    return f"approval:{dispatch}"

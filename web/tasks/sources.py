@@ -62,6 +62,8 @@ class Task:
     duty: str = ""  # the name of the legal duty that it is: once it is a row, no other task of its case hides it
     is_undated: bool = False  # the law says 速やかに and names no day, so it gets no target day
     is_handed_over: bool = False  # a 照会 or its answer has reached the user: it is a row, whatever its day
+    not_before: date | None = None  # its target day is no earlier: the deadline of what must be done first
+    approvals: Collection[str] = ()  # the keys of the tasks to approve the papers by which it is done
 
 
 @dataclass(frozen=True)

@@ -1,0 +1,26 @@
+"""The papers of incidents that wait for the approval of the office's head."""
+
+from collections import defaultdict
+from collections.abc import Collection
+
+from dispatches.models import Approval
+from incidents.models import Incident, Statement, StatementStatus
+from web.tasks import TaskSource
+from web.tasks.keys import approval_key
+
+
+def awaited_approvals(source: TaskSource, case: Incident, kinds: Collection[str], law: str = "") -> list[str]:
+    """Return the keys of the tasks to approve such drafts. Only the head has them, so nobody else pays the query."""
+    if source.head_action not in source.actions:
+        return []
+    papers = source.shared("incidents' papers to approve", _papers_to_approve)
+    return [key for kind in kinds for key in papers.get((case.pk, kind, law), ())]
+
+
+def _papers_to_approve() -> dict[tuple[int, str, str], list[str]]:
+    drafts = Statement.objects.filter(status=StatementStatus.DRAFT).with_dispatch()
+    requested = drafts.filter(dispatch_stage=Approval.REQUESTED)
+    found: dict[tuple[int, str, str], list[str]] = defaultdict(list)
+    for incident, kind, law, dispatch in requested.values_list("incident", "kind", "law", "dispatch_pk"):
+        found[incident, kind, law].append(approval_key(dispatch))
+    return found

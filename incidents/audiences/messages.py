@@ -132,14 +132,17 @@ def _after_notice(groups: list[tuple[Message, int]], notice: Message) -> list[tu
     reached = sum(size for _, size in groups)
     # A new item makes everybody 未通知 again, so a notice to those goes to the same persons.
     tells_more = any(has_new_items(earlier.account.coverage, notice.account.coverage) for earlier, _ in groups)
-    is_repeat = notice.reach == Reach.TOLD or tells_more
+    # A counted notice to 未通知の本人 reaches them only beyond those who have had none.
+    is_split = notice.reach == Reach.OWED and notice.persons and total
+    is_for_readers = notice.reach in (Reach.TOLD, Reach.ADDED)
+    is_repeat = is_for_readers or (tells_more and not is_split)
     groups = [(earlier, size) for earlier, size in groups if size]
     if notice.persons:
         surplus = reached + notice.persons - total if total else 0
         return [*_without(groups, max(surplus, notice.persons if is_repeat else 0)), (notice, notice.persons)]
     if notice.reach and not is_repeat and total > reached:
         return [*groups, (notice, total - reached)]
-    return [(notice, reached if notice.reach == Reach.TOLD else total)]
+    return [(notice, reached if is_for_readers else total)]
 
 
 def _without(groups: list[tuple[Message, int]], persons: int) -> list[tuple[Message, int]]:

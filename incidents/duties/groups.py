@@ -11,6 +11,10 @@ from incidents.models.quantities import PERSONS, Total
 
 EXCUSED = "excused"  # the `reach` of an exemption, whose number replaces the last one; 0 excuses nobody
 _ASSUMED = "人数が減る前の通知を含みます。対象外となった人への通知を数えていないか、確認してください。"
+_LOWERED = (
+    "人数が減った分は、通知済みから除いています。不達または通知しない本人が減った場合は、その人数を修正してください。"
+)
+_OUTNUMBERED = "不達または通知しないとして登録した人数が、本人の数を超えています。人数を確認してください。"
 
 
 @dataclass(frozen=True)
@@ -22,6 +26,9 @@ class Groups:
     `bound`: in words, a `total` that is only an upper bound, so that `owed` is no number of persons.
     `is_gap_counted`: `gap` says no more than `owed` does.
     `unaffected`: those among `told` who heard of fewer items, and whom the added ones do not concern.
+    `excused_by_number`: those among `excused` whose number was entered, with the exemption or as returned letters.
+    `is_lowered`: the count fell, and `told` alone fell with it.
+    `is_outnumbered`: it fell below the entered numbers, so the groups cannot be stated.
     """
 
     total: int | None = None
@@ -36,6 +43,9 @@ class Groups:
     bound: str = ""
     is_gap_counted: bool = False
     unaffected: int = 0
+    excused_by_number: int = 0
+    is_lowered: bool = False
+    is_outnumbered: bool = False
 
     @property
     def told_of_less(self) -> int:
@@ -44,38 +54,37 @@ class Groups:
 
     @property
     def owed_again(self) -> int:
-        """These are among `owed`, and have had a notice of fewer items.
-
-        After a further notice, nobody knows who is left.
-        """
-        if self.told > self.unaffected or self.excused:
-            return 0
+        """These are among `owed`, and have had a notice of fewer items."""
         return max(min(self.owed, self.reached - self.told), 0)
 
-    @property
-    def remaining(self) -> dict[str, int]:
-        """By their names, the groups that are not notified and have somebody in them."""
-        numbers = {
-            "不達": self.returned,
-            "通知しない": self.excused,
-            "追加の内容が未通知": self.owed_again,
-            "未通知": self.owed - self.owed_again,
-        }
-        return {name: number for name, number in numbers.items() if number}
+    def notified_words(self, unit: str) -> str:
+        """Whoever has had a notice was notified, also while an addition is owed."""
+        again = f"（うち追加の内容が未通知{self.owed_again:,}{unit}）" if self.owed_again else ""
+        return f"通知済み{self.told + self.owed_again:,}{unit}{again}"
+
+    def remaining_words(self, unit: str) -> list[str]:
+        """Name the groups that are not notified and have somebody in them."""
+        numbers = {"不達": self.returned, "通知しない": self.excused, "未通知": self.owed - self.owed_again}
+        return [f"{name}{number:,}{unit}" for name, number in numbers.items() if number]
 
     def __str__(self) -> str:
-        parts = {"通知済み": self.told, **self.remaining}
+        notified = [self.notified_words("人")] if self.told or self.owed_again else []
+        if self.is_outnumbered:
+            return _OUTNUMBERED
         if self.bound:
-            known = {"通知済み": self.told, "不達": self.returned}
-            return f"本人は{self.bound}です。" + "".join(f"{key}{count:,}人。" for key, count in known.items() if count)
-        words = "、".join(f"{label}{number:,}人" for label, number in parts.items() if number)
-        doubt = _ASSUMED if self.is_assumed else ""
-        return f"本人{self.total:,}人のうち、{words}。{doubt}" if self.total else "本人の数（名分）は未確定です。"
+            returned = [f"不達{self.returned:,}人"] if self.returned else []
+            return "。".join([f"本人は{self.bound}です", *notified, *returned]) + "。"
+        if not self.total:
+            return "本人の数（名分）は未確定です。"
+        words = "、".join([*notified, *self.remaining_words("人")])
+        doubt = _ASSUMED * self.is_assumed + _LOWERED * self.is_lowered
+        return f"本人{self.total:,}人のうち、{words}。{doubt}"
 
     def why_not(self, reach: str, persons: int | None, own: int = 0) -> str:
         """A sentence where an entry names more persons than its group has. `own`: those that it counts already."""
         rooms: dict[str, int] = dict.fromkeys([Reach.TOLD, Reach.UNDELIVERED], self.reached)
-        room = (rooms | {Reach.RETURNED: self.returned}).get(reach, self.owed + self.returned + self.excused) + own
+        rooms |= {Reach.RETURNED: self.returned, Reach.ADDED: self.owed_again}
+        room = rooms.get(reach, self.owed + self.returned + self.excused) + own
         if not (self.total and reach and persons) or persons <= room:
             return ""
         return (
@@ -98,17 +107,11 @@ def groups_of(
         uncounted = 0 if growth(one.counts, now.counts) else total or 0
         whole = one.counts.get(PERSONS) or (sys.maxsize if one.recipients else uncounted)
         groups = _moved(groups, one, whole, is_current=not unnamed(one, now, laws), keeps_excused=is_numbered)
-    if total:  # after the count fell, nobody knows who left it: those whose letter came back are taken to remain
+    if total:
         counted = [entry for entry in entries if entry.reach != EXCUSED and not entry.is_upper_bound]
         most = max((entry.counts.get(PERSONS, 0) for entry in counted), default=0)
         is_assumed = bool(groups.told) and most > max(total, groups.told + groups.returned + groups.excused)
-        returned = min(groups.returned, total)
-        unaffected = max(min(unaffected, min(groups.reached, total - returned) - groups.told), 0)
-        told = min(groups.told + unaffected, total - returned)
-        excused = min(groups.excused, total - returned - told)
-        owed = total - returned - told - excused
-        reached = min(groups.reached, total)
-        groups = Groups(total, told, returned, excused, owed, reached, is_assumed=is_assumed, unaffected=unaffected)
+        groups = replace(_fitted(groups, total, unaffected), is_assumed=is_assumed)
     if now.is_upper_bound:
         groups = replace(groups, bound=Total(total, now.certainty).words)
     entries = [one for one in entries if one.reach != Reach.UNDELIVERED and one.recipients != 0]
@@ -131,6 +134,20 @@ def groups_of(
     return replace(groups, gap=gap, is_gap_counted=left == {PERSONS: groups.owed})
 
 
+def _fitted(groups: Groups, total: int, unaffected: int) -> Groups:
+    """Nobody knows who has left a count that fell. The returned and exempt persons keep their entered numbers."""
+    entered = groups.returned + min(groups.excused_by_number, groups.excused)
+    room = max(total - entered, 0)
+    returned = min(groups.returned, total)
+    reached = min(groups.reached, room)
+    unaffected = max(min(unaffected, reached - groups.told), 0)
+    told = min(groups.told + unaffected, room)
+    excused = min(groups.excused, total - returned - told)
+    owed = total - returned - told - excused
+    fitted = Groups(total, told, returned, excused, owed, reached, unaffected=unaffected)
+    return replace(fitted, is_lowered=bool(entered) and told < groups.told, is_outnumbered=entered > total)
+
+
 def _moved(groups: Groups, entry: Coverage, whole: int, *, is_current: bool, keeps_excused: bool) -> Groups:
     """After one entry. One without a number is for its whole group; one that lacks present items tells nobody."""
     told, returned, excused, reached = groups.told, groups.returned, groups.excused, groups.reached
@@ -139,11 +156,17 @@ def _moved(groups: Groups, entry: Coverage, whole: int, *, is_current: bool, kee
         return replace(groups, told=max(told - number, 0), returned=returned + number, reached=max(reached - number, 0))
     if entry.reach == Reach.TOLD:
         return replace(groups, told=max(told, min(number, reached))) if is_current else groups
+    if entry.reach == Reach.ADDED:
+        return replace(groups, told=max(told, min(told + number, reached))) if is_current else groups
     number += returned + excused if entry.recipients is None else 0
     owed = 0 if entry.reach == Reach.RETURNED else max(whole - told - returned - excused, 0)
     if entry.reach == EXCUSED:
         number = min(number, excused + returned + owed) if is_current else 0
-        return replace(groups, returned=max(returned - max(number - excused, 0), 0), excused=number)
+        of_returned = min(max(number - excused, 0), returned)
+        by_number = entry.recipients or groups.excused_by_number + of_returned
+        return replace(
+            groups, returned=returned - of_returned, excused=number, excused_by_number=min(by_number, number)
+        )
     of_owed = min(number, owed)
     of_returned = min(number - of_owed, returned)
     is_spared = entry.reach == Reach.RETURNED or (keeps_excused and not entry.recipients)

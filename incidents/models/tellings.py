@@ -49,9 +49,13 @@ class Reach(models.TextChoices):
     """本人通知の区分: to which group of the persons a notice went, or that it did not arrive."""
 
     OWED = "owed", "未通知の本人"
+    ADDED = "added", "追加の内容が未通知の本人"
     RETURNED = "returned", "不達だった本人"
     TOLD = "told", "通知済みの本人"
     UNDELIVERED = "undelivered", "不達（返戻など）"
+
+
+WRITTEN_TO_BEFORE = (Reach.ADDED, Reach.RETURNED, Reach.TOLD)
 
 
 class ReportKind(models.TextChoices):
@@ -72,7 +76,7 @@ class TellingQuerySet(InUseQuerySet):
 class Telling(TrackedModel):
     """知らせ: one body or all persons concerned, told once; the letter that went out is kept as it was."""
 
-    SHOWN_AT_CREATION = ("audience", "name", "told_on", "made_by", "persons")
+    SHOWN_AT_CREATION = ("audience", "name", "told_on", "made_by", "persons", "reach")
 
     incident = models.ForeignKey(Incident, models.PROTECT, related_name="tellings", verbose_name="事故")
     audience = models.CharField("相手", max_length=20, choices=Audience)
@@ -87,7 +91,7 @@ class Telling(TrackedModel):
     # Asked where a contractor is involved. Empty: nobody has said.
     made_by = models.CharField("実施主体", max_length=16, choices=MAKERS, blank=True, default="")
     means = models.CharField("方法", max_length=12, choices=Means, blank=True)
-    persons = models.PositiveIntegerField("通知した人数", null=True, blank=True)
+    persons = models.PositiveIntegerField("人数", null=True, blank=True)
     # Empty: it counts nobody. The line of an issued notice is empty too, unless it corrects that paper's number.
     reach = models.CharField("本人通知の区分", max_length=12, choices=Reach, blank=True, default="")
     asked = models.TextField("依頼事項", blank=True, validators=[reason_text])

@@ -49,9 +49,10 @@ class IssueForm(CaseForm):
             groups, reach, number = notice_recipients(statement)
             heading = f"送る人数（{number:,}人）の変更" if number else "送る人数の変更"
             self.SECTIONS = ((heading, ("persons", "records_telling")),)
+            unoffered = [Reach.UNDELIVERED] if groups.owed_again else [Reach.UNDELIVERED, Reach.ADDED]
             self.fields["reach"] = forms.ChoiceField(
                 label="通知の相手",
-                choices=[choice for choice in Reach.choices if choice[0] != Reach.UNDELIVERED],
+                choices=[choice for choice in Reach.choices if choice[0] not in unoffered],
                 required=False,
                 initial=reach,
                 widget=forms.RadioSelect if reach and (groups.reached or groups.gap) else forms.HiddenInput,

@@ -19,7 +19,7 @@ from history.writing import Actor
 from incidents.audiences.messages import COMMISSION
 from incidents.audiences.updates import changes_since
 from incidents.models import LEAK_REPORTS, Incident, IncidentStatus, Statement, StatementKind
-from incidents.models.tellings import Audience, Means, Reach, ReportKind, Telling
+from incidents.models.tellings import WRITTEN_TO_BEFORE, Audience, Means, Reach, ReportKind, Telling
 from incidents.publication.postings import replacement_note
 from incidents.publication.services.postings import post_announced, post_correction, take_down_outdated
 from incidents.publication.services.publishing import is_published, publish_announced, published_with
@@ -204,7 +204,7 @@ def _note_telling(row: Any, dispatch: Dispatch, actor: Actor, action: str) -> No
         return
     note = f"{row.get_kind_display()}　{dispatch.number}".strip()  # in clear, so without a notice's number
     given = {"incident_id": row.incident_id, "persons": dispatch.options.get("persons"), "note": note}
-    if (reach := (row.coverage or {}).get("reach")) in (Reach.RETURNED, Reach.TOLD):
+    if (reach := (row.coverage or {}).get("reach")) in WRITTEN_TO_BEFORE:
         given["name"] = Reach(reach).label
     telling = telling or contact_for(row, day) or Telling(**given, **RECIPIENTS[row.kind])
     if dispatch.way not in ("", telling.means):  # the line for outsiders names the means

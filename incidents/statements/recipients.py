@@ -20,6 +20,9 @@ def notice_recipients(statement: Statement) -> tuple[Groups, str, int | None]:
     counted = total_persons(quantities_of(statement.incident))
     sizes = {Reach.OWED: groups.owed, Reach.RETURNED: groups.returned, Reach.TOLD: groups.told}
     reach, number = next(((reach, number) for reach, number in sizes.items() if number), (Reach.OWED, groups.excused))
+    # While the count is open-ended, only a letter to all who are owed one meets the duty.
+    if groups.owed and groups.owed == groups.owed_again and counted and counted.certainty != Certainty.AT_LEAST:
+        reach = Reach.ADDED
     if reach == Reach.TOLD:
         number = min(_sequel_readers(statement.incident) or number, number)
     if replaced := _replaced(statement):  # it goes to those who had the paper

@@ -8,7 +8,7 @@ from dispatches.models import Way
 from incidents.audiences.messages import COMMISSION
 from incidents.duties.standing import duties_of
 from incidents.models import ActorKind, Audience, Means, Reach, Telling
-from incidents.models.tellings import ReportKind
+from incidents.models.tellings import WRITTEN_TO_BEFORE, ReportKind
 from incidents.statements.facts import Facts
 from incidents.timeline import printed_rows
 from incidents.timeline.printed_rows import Entry
@@ -48,7 +48,7 @@ def _deed(telling: Telling, others: Iterable[Telling]) -> str:
         return f"{telling.get_report_kind_display()}を提出"
     # Never 通知: the line outlasts an added item, after which these persons no longer count as notified.
     # The line of a letter that was issued here has its group as its name.
-    is_repeat = any(telling.reach == reach or telling.name == reach.label for reach in (Reach.RETURNED, Reach.TOLD))
+    is_repeat = any(telling.reach == reach or telling.name == reach.label for reach in WRITTEN_TO_BEFORE)
     return "再度連絡" if is_repeat else "連絡"
 
 
@@ -65,10 +65,10 @@ def reported_lines(facts: Facts) -> list[str]:
         return []
     lines = [f"{row.when}　{row.text}" for row in rows]
     groups = duties_of(facts.incident, facts.day).notice.groups
-    if groups.total:
+    if groups.total and not groups.is_outnumbered:
         # Below an upper bound nobody knows how many remain.
-        numbers = {"通知済み": groups.told} | ({} if groups.bound else groups.remaining)
-        lines.append("本人通知の状況：" + "、".join(f"{name}{number:,}名" for name, number in numbers.items()))
+        remaining = [] if groups.bound else groups.remaining_words("名")
+        lines.append("本人通知の状況：" + "、".join([groups.notified_words("名"), *remaining]))
     if groups.unaffected:
         lines.append(f"当初の通知を受けた本人のうち、追加した項目に該当しない人数：{groups.unaffected:,}名")
     return lines
@@ -93,7 +93,7 @@ def _contacts(facts: Facts) -> Iterator[Entry]:
 
 
 def _row(telling: Telling, means: str) -> Entry:
-    whom = telling.get_reach_display() if telling.reach in (Reach.RETURNED, Reach.TOLD) else "本人"
+    whom = telling.get_reach_display() if telling.reach in WRITTEN_TO_BEFORE else "本人"
     maker = telling.get_made_by_display()
     if maker and telling.by_whom:
         maker += f"（{telling.by_whom}）"

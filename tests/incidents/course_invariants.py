@@ -37,6 +37,7 @@ from tests.tasks.ownership import of_apps, ownerless
 SET_WORDS = ("lead", "basis", "heads", "reporter", "where", "contact")
 DAY = re.compile(r"(?:令和(?P<year>\d+)年)?(?P<month>\d+)月(?P<day>\d+)日")
 NUMBER = re.compile(r"(?:(?P<sum>通知済み)|(?P<rest>不達|通知しない|未通知))?(?P<number>\d[\d,]*)(?P<unit>名分|.?)")
+OWED_AGAIN = re.compile(r"（うち追加の内容が未通知([\d,]+)名）")
 # Articles, the numbers of a list, and what `complete` types.
 NO_FIGURE = re.compile(r"第\d+[条項号](の\d+)?|（\d+）|03-0000-0000|6練総情")
 NOTIFIED = re.compile(r"本人への通知：|に(続報を|文書で)?通知(しました|（|$)")
@@ -148,7 +149,7 @@ class IncidentInvariants(IncidentSteps):
         """No more can know the present items. A repeat adds nobody, but may bring its readers up to date."""
         notices = [self.memory.notices[one.pk] for one in self.sent() if one.kind == StatementKind.NOTICE]
         calls = [self.memory.contacts[one.pk] for one in self.case.tellings.in_use()]
-        notices += [(one.items, one.persons, one.reach == Reach.TOLD) for one in calls if is_notice(one)]
+        notices += [(one.items, one.persons, one.reach in (Reach.TOLD, Reach.ADDED)) for one in calls if is_notice(one)]
         current = [
             (persons, again) for items, persons, again in notices if all(one in items for one in self.memory.items)
         ]
@@ -208,8 +209,9 @@ class IncidentInvariants(IncidentSteps):
         text = "\n".join(said.values())
         claimed = [number_of(found["number"]) for found in NUMBER.finditer(text) if found["sum"]]
         if claimed:
-            rest = [number_of(found["number"]) for found in NUMBER.finditer(text) if found["rest"]]
+            rest = [number_of(found["number"]) for found in NUMBER.finditer(OWED_AGAIN.sub("", text)) if found["rest"]]
             assert sum(claimed + rest) == self.memory.count, f"the groups do not add up: {text}"
+            claimed += [-number_of(digits) for digits in OWED_AGAIN.findall(text)]
         else:
             for line in filter(NOTIFIED.search, text.splitlines()):
                 number = re.search(r"([\d,]+)名", line)

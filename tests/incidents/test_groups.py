@@ -199,7 +199,11 @@ def entry(words):
         ("owed undelivered:5 owed:3", 120, (118, 2, 0, 0)),
         ("owed:60 undelivered:5 returned", 120, (60, 0, 0, 60)),
         ("owed undelivered:5", 80, (75, 5, 0, 0)),
-        ("owed undelivered:5 excused:5:80", 80, (80, 0, 0, 0)),
+        ("owed undelivered:5 excused:5:80", 80, (75, 0, 5, 0)),
+        ("owed undelivered:9 excused:9", 113, (104, 0, 9, 0)),
+        ("owed undelivered:9 excused", 113, (104, 0, 9, 0)),
+        ("owed:60 excused", 80, (60, 0, 20, 0)),
+        ("owed:60:old added:20 added:40", 120, (60, 0, 0, 60)),
         ("owed:60", 80, (60, 0, 0, 20)),
         ("excused:10 owed:110 owed:3", 120, (113, 0, 7, 0)),
         ("excused owed:110 undelivered:5", 120, (105, 5, 10, 0)),
@@ -285,3 +289,22 @@ def test_who_was_not_concerned_by_one_item_may_be_by_the_next(office, later):
     assert numbers(incident) == (994, 0, 0, 38)
     changed(incident, "1032名分", **later)
     assert numbers(incident) == (0, 0, 0, 1032)
+
+
+@pytest.mark.parametrize(
+    ("entries", "words"),
+    [
+        ("owed:20:old owed:100", "本人120人のうち、通知済み120人（うち追加の内容が未通知20人）。"),
+        ("owed:20:old added:20", "本人120人のうち、通知済み20人、未通知100人。"),
+        ("owed:20:old owed:20", "本人120人のうち、通知済み40人（うち追加の内容が未通知20人）、未通知80人。"),
+    ],
+)
+def test_who_is_owed_only_an_addition_stays_apart_whichever_letter_goes_first(entries, words):
+    now = Coverage({"名分": 120}, "氏名、住所")
+    assert str(groups_of([entry(one) for one in entries.split()], now, [], is_bounded=True)) == words
+
+
+def test_a_count_below_the_returned_and_exempt_persons_is_questioned_and_not_split():
+    entries = [entry(one) for one in ("owed", "undelivered:9", "excused:9")]
+    groups = groups_of(entries, Coverage({"名分": 5}, "氏名、住所"), [], is_bounded=True)
+    assert ("通知しない5" in str(groups), "確認してください" in str(groups)) == (False, True)

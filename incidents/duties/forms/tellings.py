@@ -48,7 +48,7 @@ class EditTellingForm(CaseForm):
     )
     means = forms.ChoiceField(label="方法", choices=[("", "（未入力）"), *Means.choices], required=False)
     persons = forms.IntegerField(
-        label="通知した人数", required=False, min_value=1, max_value=MOST_PERSONS, help_text="本人などに通知した場合"
+        label="人数", required=False, min_value=1, max_value=MOST_PERSONS, help_text="通知した人数、または不達の人数"
     )
     reach = forms.ChoiceField(
         label="本人通知の区分",

@@ -79,7 +79,7 @@ def edit_telling(row: Telling, *, values: Mapping[str, Any], on: date, lock: int
         row.public_text = ""
         row.is_worded = False
     if "reach" in values and (row.reach != reach or (row.persons or 0) > persons):
-        is_counted = reach in (Reach.OWED, Reach.RETURNED) or reach == Reach.UNDELIVERED == row.reach
+        is_counted = reach in (Reach.OWED, Reach.ADDED, Reach.RETURNED) or reach == Reach.UNDELIVERED == row.reach
         _require_room(row, on, persons if is_counted and row.reach != Reach.TOLD else 0)
     letter = _letter_of(row)
     if letter and row.persons and row.persons != persons and not row.reach:  # else only this line would have the number

@@ -86,7 +86,7 @@ def present(user: User, identities: Collection[int], versions: Collection[int], 
             title=row.title,
             url=reverse("view_incident", args=[row.pk]),
             number="",
-            department="　".join(filter(None, [row.kind.name, row.occurred_on.text, "、".join(names[row.pk])])),
+            department="　".join(filter(None, [row.kind.name, row.occurred_words, "、".join(names[row.pk])])),
             state=row.shown_state.code,
             state_words=row.shown_state.label,
         )

@@ -112,7 +112,7 @@ class DraftStatementForm(CaseForm):
         self.fields["paper_day"].initial = format_date(timezone.localdate())
         others = self.fields["others"]
         others.queryset = candidates(incident, timezone.localdate())
-        others.label_from_instance = lambda other: f"{other}（{other.occurred_on.text}）"
+        others.label_from_instance = lambda other: f"{other}（{other.occurred_words}）"
         if not self.is_bound and not others.queryset.exists():
             del self.fields["others"]
 

@@ -36,7 +36,7 @@ class LinkIncidentForm(RowForm):
 
 def _label(incident: Incident) -> str:
     department = incident.department.name if incident.department else ""
-    parts = [incident.receipt_number, incident.title, department, f"発生：{incident.occurred_on.text}"]
+    parts = [incident.receipt_number, incident.title, department, f"発生：{incident.occurred_words}"]
     return "　".join(filter(None, parts))
 
 

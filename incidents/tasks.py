@@ -54,7 +54,7 @@ class Incidents(TaskSource):
     queryset = Incident.objects.unfinished()
 
     def task(self, row: Incident) -> Task:
-        return self.line(row, detail="　".join([*department_names(row), f"発生：{row.occurred_on.text}"]))
+        return self.line(row, detail="　".join([*department_names(row), f"発生：{row.occurred_words}"]))
 
 
 @register

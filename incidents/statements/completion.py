@@ -36,6 +36,7 @@ from incidents.statements.services import (
     refresh_statement,
     take_sections,
 )
+from incidents.timeline.chronicle import last_day
 from incidents.timeline.chronicle_reading import Line, read, starts_with_date
 from incidents.timeline.services import edit_timeline
 from organization import rules
@@ -110,9 +111,11 @@ def columns_of(facts: Mapping[str, str], secondary_damage: str) -> dict[str, obj
 def event_lines(text: str, incident: Incident) -> list[Line]:
     """Typed lines of the course of events. Those above the first date are kept without one. Raises ValidationError."""
     lines = [line.replace(BAR, " ").strip().removeprefix("・") for line in text.splitlines() if line.strip()]
-    after = known_day(incident)
+    if not lines:
+        return []
+    after = last_day(incident, known_day(incident))
     undated = list(takewhile(lambda line: not starts_with_date(line, after), lines))
-    told = read("\n" * len(undated) + "\n".join(lines[len(undated) :]), after)
+    told = read("\n" * len(undated) + "\n".join(lines[len(undated) :]), after, since=incident.occurred_on)
     if told.faults:
         raise ValidationError(list(told.faults))
     return [*(Line(BLANK, "", line) for line in undated), *told.lines]

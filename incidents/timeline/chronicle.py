@@ -71,10 +71,10 @@ def first_day(incident: Incident) -> PartialDate:
     return PartialDate.of(day) if day and known.is_exact else incident.first_known_on
 
 
-def last_day(incident: Incident) -> PartialDate:
-    """The day that was told last, else that of the case: it lends its year to a date without one."""
+def last_day(incident: Incident, otherwise: PartialDate) -> PartialDate:
+    """The day that was told last, if there is one: a date without a year is looked for near it."""
     days: list[Any] = days_of(list(incident.events.in_use()))
-    return days[-1] if days and days[-1] else incident.occurred_on
+    return days[-1] if days and days[-1] else otherwise
 
 
 def _when(day: PartialDate, above: PartialDate) -> str:

@@ -1,7 +1,7 @@
 """経緯の読み取り: 「日付 時刻 内容」, a line each, as one types them or pastes them from a table.
 
 R3.11.30 午後4時40分 保護者から連絡
-12/1 全校に通知            (the year of the line above)
+12/1 全校に通知            (the year that is nearest to the incident)
 午前10時　会議          (without a date: the day of the line above)
 
 Blanks, full-width blanks and tabs part the three. What is no date or no time is text; nothing of a line is lost.
@@ -9,12 +9,17 @@ Blanks, full-width blanks and tabs part the three. What is no date or no time is
 
 import re
 import unicodedata
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from dataclasses import dataclass, replace
+from datetime import date
+from functools import partial
 from typing import NamedTuple
+
+from django.utils import timezone
 
 from common.values.dates import CLOCK
 from common.wareki import BLANK, DateTextError, PartialDate, parse
+from incidents.timeline.missing_years import parse_near
 
 _ERA = r"(?:令和|平成|昭和|[令平昭RHSrhsＲＨＳ])"
 _IN_MONTH = r"\s?\d{1,2}\s?月(?:\s?\d{1,2}\s?日|末日?|[初上中下]旬)?"
@@ -32,6 +37,7 @@ _TIME = re.compile(rf"{CLOCK}(?:\s?(?:から|〜|～|~|－|-)\s?(?:{CLOCK}|翌[�
 _HOURS = re.compile(r"(\d{1,2})\s?[時:]\s?(\d{1,2})?")
 LONGEST_TIME = 40  # as TimelineEvent.time
 LONGEST_TEXT = 2_000
+_Parser = Callable[[str, PartialDate], PartialDate]
 
 
 class Line(NamedTuple):
@@ -51,9 +57,9 @@ class Told:
     doubts: Sequence[str]
 
 
-def read(text: str, after: PartialDate = BLANK) -> Told:
-    """The lines of `text`; `after`, the day that was told last, lends its year to a date without one."""
-    reader = _Reader(after)
+def read(text: str, after: PartialDate = BLANK, *, since: PartialDate = BLANK, today: date | None = None) -> Told:
+    """The lines of `text`. `after` is the day that was told last, and `since` the incident's 発生日."""
+    reader = _Reader(after, partial(parse_near, since=since, today=today or timezone.localdate()))
     for number, typed in enumerate(text.splitlines(), start=1):
         if typed.strip():
             reader.take(number, typed.strip())
@@ -64,7 +70,7 @@ def read(text: str, after: PartialDate = BLANK) -> Told:
 def starts_with_date(line: str, after: PartialDate) -> bool:
     """Also with one that does not exist."""
     try:
-        return _dated(line, after)[0] is not None
+        return _dated(line, after, parse)[0] is not None
     except DateTextError:
         return True
 
@@ -72,7 +78,8 @@ def starts_with_date(line: str, after: PartialDate) -> bool:
 class _Reader:
     """Line by line: the day that holds, and the line of a date that still waits for its text."""
 
-    def __init__(self, after: PartialDate) -> None:
+    def __init__(self, after: PartialDate, parser: _Parser) -> None:
+        self._parser = parser
         self.lines: list[Line] = []
         self.faults: list[str] = []
         self.doubts: list[str] = []
@@ -81,7 +88,7 @@ class _Reader:
     def take(self, number: int, typed: str) -> None:
         """One line that is not empty."""
         try:
-            found, rest = _dated(typed, self._day)
+            found, rest = _dated(typed, self._day, self._parser)
         except DateTextError as fault:
             self.faults.append(f"{number}行目：{fault}")
             return
@@ -132,7 +139,7 @@ def _goes_back(before: PartialDate, day: PartialDate) -> bool:
     return bool(before.start and day.end and day.end < before.start)
 
 
-def _dated(line: str, after: PartialDate) -> tuple[PartialDate | None, str]:
+def _dated(line: str, after: PartialDate, parser: _Parser) -> tuple[PartialDate | None, str]:
     """The date at the beginning of a line and what follows; (None, the line) where none stands there."""
     match = _DATE.match(line)
     if match is None or not (match[0][-1] in "）)】〕]" or _ends(line[match.end() :])):
@@ -141,8 +148,7 @@ def _dated(line: str, after: PartialDate) -> tuple[PartialDate | None, str]:
     figures = unicodedata.normalize("NFKC", written)
     # 12/1: in a course of events a month and a day, never a year and a month.
     meant = _TWO_FIGURES.sub(r"\1月\2日", figures) if _TWO_FIGURES.match(figures) else written
-    found = parse(meant, after=None if after.is_blank else after)
-    return _by_itself(found), line[match.end() :].strip()
+    return _by_itself(parser(meant, after)), line[match.end() :].strip()
 
 
 def _by_itself(day: PartialDate) -> PartialDate:

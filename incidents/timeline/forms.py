@@ -5,10 +5,10 @@ from typing import Any
 from django import forms
 
 from common.validators import long_text
-from common.wareki import PartialDate
 from incidents.cases.forms.facts import day_box
 from incidents.cases.stamps import stamp
-from incidents.models import Strand, TimelineEvent
+from incidents.models import Incident, Strand, TimelineEvent
+from incidents.timeline.chronicle import last_day
 from incidents.timeline.chronicle_reading import LONGEST_TIME, Line, Told, is_time, read
 from incidents.timeline.services import EVENT_FIELDS
 from web.forms import CaseForm, text_box
@@ -22,18 +22,19 @@ class EnterLinesForm(CaseForm):
         5,
         validators=[long_text],
         help_text="1行に「日付 時刻 内容」。例：R3.11.30 午後4時40分 保護者から連絡。"
-        "日付のない行は上の行と同じ日、年のない日付は上の行と同じ年になります。氏名は使わず、「保育士Ａ」のように入力します。",
+        "日付のない行は上の行と同じ日、年のない日付は事故に最も近い日になります。氏名は使わず、「保育士Ａ」のように入力します。",
     )
     strand = forms.ChoiceField(label="区分", choices=Strand, initial=Strand.COURSE, required=False)
     told: Told
 
-    def __init__(self, *args: Any, after: PartialDate, **kwargs: Any) -> None:
+    def __init__(self, *args: Any, incident: Incident, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
-        self.after = after
+        self.incident = incident
 
     def clean_lines(self) -> list[Line]:
         """The lines as read; what is wrong with each of them."""
-        self.told = read(self.cleaned_data["lines"], self.after)
+        since = self.incident.occurred_on
+        self.told = read(self.cleaned_data["lines"], last_day(self.incident, since), since=since)
         if self.told.faults:
             raise forms.ValidationError(list(self.told.faults))
         return list(self.told.lines)

@@ -7,6 +7,7 @@ meant: new lines go to the end, as they were typed. Within a day the order is al
 
 from collections.abc import Collection, Mapping, Sequence
 from datetime import date
+from itertools import takewhile
 from typing import Any
 
 from django.core.exceptions import ValidationError
@@ -107,7 +108,7 @@ def _add_lines(
 
 @transaction.atomic
 def edit_event(event: TimelineEvent, *, values: Mapping[str, Any], lock: int, actor: Actor) -> TimelineEvent:
-    """経緯の編集: `values` of EVENT_FIELDS; it stays in its place. Raises StaleEdit, RowGone."""
+    """経緯の編集: `values` of EVENT_FIELDS; another day takes it to its place. Raises StaleEdit, RowGone."""
     event = locked_row(event, actor, "edit_event")
     check_stamp(event, lock)
     is_same_text = values.get("text", event.text).split() == event.text.split()
@@ -116,7 +117,20 @@ def edit_event(event: TimelineEvent, *, values: Mapping[str, Any], lock: int, ac
     if not (is_same_text and is_same_day) and _is_news(event.incident, actor):
         event.is_unread = True
         _alert_office(event.incident)
-    return event.store_as(actor, action="edit_event", **values)
+    event.store_as(actor, action="edit_event", **values)
+    if not is_same_day:
+        _put_in_place(event, actor)
+    return event
+
+
+def _put_in_place(event: TimelineEvent, actor: Actor) -> None:
+    """Move the one line that is out of order, with those below it that have no day of their own."""
+    rows = [event if row.pk == event.pk else row for row in event.incident.events.in_use()]
+    moved = [event, *takewhile(lambda row: not row.day, rows[rows.index(event) + 1 :])]
+    others = [row for row in rows if row not in moved]
+    if in_order(days_of(others)) and not in_order(days_of(rows)):
+        place = place_of(Line(event.day, event.time, event.text), days_of(others))
+        _number([*others[:place], *moved, *others[place:]], actor, "edit_event")
 
 
 @transaction.atomic

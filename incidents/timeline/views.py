@@ -10,7 +10,7 @@ from incidents.cases.step_parts import tab_url
 from incidents.cases.views.answering import PartActionView, PartFormView, find_incident
 from incidents.models import Incident
 from incidents.timeline import services
-from incidents.timeline.chronicle import first_day, last_day, shown
+from incidents.timeline.chronicle import first_day, shown
 from incidents.timeline.forms import EditEventForm, EnterLinesForm
 
 
@@ -19,14 +19,14 @@ def timeline_panel(request: HttpRequest, incident: Incident) -> dict[str, Any]:
     events = list(incident.events.in_use())
     return {
         "timeline": shown(events, on=as_of(request).day, known_on=first_day(incident)),
-        "quick": EnterLinesForm(after=incident.occurred_on, auto_id="id_quick_%s"),
+        "quick": EnterLinesForm(incident=incident, auto_id="id_quick_%s"),
     }
 
 
 def edit_timeline(request: HttpRequest, pk: int) -> HttpResponse:
     """経緯の編集: `do` is `enter` (saved at once unless a day is in doubt), `preview` or `save`."""
     incident = find_incident(request, "edit_timeline", pk)
-    form = EnterLinesForm(request.POST or None, after=last_day(incident))
+    form = EnterLinesForm(request.POST or None, incident=incident)
     is_right, do = form.is_bound and form.is_valid(), request.POST.get("do", "preview")
     if is_right and (do == "save" or (do == "enter" and not form.told.doubts)):
         new = services.edit_timeline(incident, actor=request.user, **form.arguments())

@@ -6,7 +6,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from common.wareki import PartialDate, format_date
+from common.wareki import PartialDate, format_date, parse
 from incidents.timeline.chronicle_reading import read
 
 
@@ -55,6 +55,25 @@ def test_a_date_without_a_year_is_kept_with_its_year():
 
 
 @pytest.mark.parametrize(
+    ("since", "above", "today", "typed", "meant"),
+    [
+        ("R8.12.25", "R8.12.28", "R9.1.7", "1.4", "R9.1.4"),
+        ("R8.12.25", "R8.12.28", "R9.1.7", "1月5日（火）", "R9.1.5"),
+        ("R8.12.25", "R8.12.28", "R9.1.7", "4月末", "R9.4末"),
+        ("R8.12.25", "R9.1.5", "R9.1.7", "12/20", "R8.12.20"),
+        ("R8.4.1", "R8.12.28", "R9.1.7", "5/10", "R8.5.10"),
+        ("R8.1.10", "R8.1.10", "R8.12.20", "12/18", "R8.12.18"),
+        ("R3.1.10", "R3.1.10", "R9.1.7", "9/1", "R3.9.1"),
+        ("R3.11.19", "R3.11.30", "R9.1.7", "11/10", "R3.11.10"),
+        ("R5.12.25", "R5.12.28", "R6.3.1", "2/29", "R6.2.29"),
+    ],
+)
+def test_a_day_without_a_year_is_the_one_nearest_to_the_case(since, above, today, typed, meant):
+    (line,) = read(f"{typed} 通知", parse(above), since=parse(since), today=parse(today).start).lines
+    assert line.day.display(dense=True) == meant
+
+
+@pytest.mark.parametrize(
     ("text", "words"),
     [
         ("保護者から連絡", "1行目：最初の行は、日付から"),
@@ -74,7 +93,7 @@ def test_each_line_that_cannot_be_understood_is_named(text, words):
 
 
 def test_a_day_before_the_one_above_is_told_but_taken():
-    found = read("R3.12.28 通知\n1/5 返却\nR3.1 配布\nR3.1.20 会議")
+    found = read("R3.12.28 通知\nR3.1.5 返却\nR3.1 配布\nR3.1.20 会議")
     assert [line.day.display(dense=True) for line in found.lines] == ["R3.12.28", "R3.1.5", "R3.1", "R3.1.20"]
     assert [words[:3] for words in found.doubts] == ["2行目"]
 

@@ -4,15 +4,18 @@ from functools import partial
 
 import pytest
 from django.urls import reverse
+from lxml import html
 
 from bench.timing import statements
 from bench.visitors import Visitor
-from common.wareki import BLANK
+from common.wareki import BLANK, parse
 from history.writing import SYSTEM
 from incidents.cases.services import reporting
 from incidents.cases.services.rows import RowGone
+from incidents.cases.stamps import stamp
 from incidents.cases.step_parts import tab_url
 from incidents.models import TimelineEvent
+from incidents.statements.completion import event_lines
 from incidents.timeline.chronicle_reading import read
 from incidents.timeline.services import edit_event, edit_timeline, move_event, remove_event
 from organization.models import Role
@@ -61,7 +64,7 @@ def test_a_line_added_on_the_page_of_the_case_is_saved_at_once_unless_its_day_is
     clerk = signed_in(Role.CLERK, incident.department)
     quick = clerk.post(page(incident), {"lines": "12/1 通知", "do": "enter"})
     assert quick.headers["Location"] == tab_url(incident, "timeline")
-    doubtful = clerk.post(page(incident), {"lines": "12/28 返却\n1/5 会議", "do": "enter"})
+    doubtful = clerk.post(page(incident), {"lines": "12/28 返却\n12/5 会議", "do": "enter"})
     assert "より前の日です" in doubtful.content.decode()
     assert texts(incident) == ["通知"]
 
@@ -82,6 +85,22 @@ def test_a_forgotten_line_goes_where_its_day_belongs_and_behind_those_of_the_sam
     remove_event(incident.events.get(text="配布"), actor=SYSTEM)
     enter(incident, "R3.11 配布\nR3.12.1 午前 会議")
     assert texts(incident) == ["配布", "依頼", "通知", "会議", "謝罪文"]
+
+
+def test_a_papers_line_runs_across_new_year_and_a_corrected_day_takes_its_place(incident):
+    assert event_lines("1月5日 指示", incident)[0].day.display(dense=True) == "R4.1.5"
+    wrong, *_ = enter(incident, "R3.1.5 指示\nR3.12.1 通知\nR4.1.7 発表")
+    edit_event(wrong, values={"day": parse("R4.1.5")}, lock=stamp(wrong), actor=SYSTEM)
+    assert texts(incident) == ["通知", "指示", "発表"]
+
+
+def test_days_are_shown_in_one_spelling_however_they_were_typed(incident, office):
+    typed = {"occurred_on": "2021-11-19", "department_knew_on": "2021/11/30"}
+    incident.store_as(SYSTEM, action="edit_incident", **typed)
+    for url in ("/", reverse("incident_list"), incident.get_absolute_url()):
+        shown = html.fromstring(office.get(url, follow=True).text).text_content()
+        assert "令和3年11月19日" in shown
+        assert [text for text in typed.values() if text in shown] == []
 
 
 def test_once_somebody_has_ordered_the_lines_otherwise_new_ones_go_to_the_end(incident):

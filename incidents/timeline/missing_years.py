@@ -1,0 +1,35 @@
+"""Gives a day that was typed without a year the year that puts it nearest to its incident."""
+
+import re
+from contextlib import suppress
+from datetime import date, timedelta
+
+from common.wareki import DateTextError, PartialDate, parse
+from common.wareki.reading import squeeze
+
+_MONTH_FIRST = re.compile(r"\d{1,2}月")
+_WEEKDAY = re.compile(r"\(.+\)")
+# In an incident of years ago, a day that lies a little before the line above is not meant for the year after.
+_LONGEST_GAP = timedelta(days=275)
+
+
+def parse_near(text: str, after: PartialDate, since: PartialDate, today: date) -> PartialDate:
+    """Read a date below the line of the day `after`, in an incident that occurred on `since`. Raises DateTextError."""
+    above = after.start
+    if above is None or not _MONTH_FIRST.match(squeeze(text)):
+        return parse(text, after=above)
+    first = min(since.start or above, above)
+    last = max(above, min(today, above + _LONGEST_GAP))
+    plain = _WEEKDAY.sub("", squeeze(text))  # a weekday is checked against the day; it never picks the year
+    found = []
+    for year in (above.year, above.year + 1, above.year - 1):
+        with suppress(DateTextError):
+            day = parse(plain, after=date(year, 1, 1))
+            nearest = min(_distance(day, first, last), _distance(day, today, today))
+            found.append((nearest, _distance(day, above, above), year))
+    return parse(text, after=date(min(found)[-1], 1, 1) if found else above)
+
+
+def _distance(day: PartialDate, first: date, last: date) -> int:
+    """Return by how many days it lies outside that period."""
+    return max(((day.start or last) - last).days, (first - (day.end or first)).days, 0)

@@ -20,8 +20,13 @@ class OfferedLinesForm(CaseForm):
         return [name, f"adopt_{name}"]
 
     def confirmed_line(self, name: str) -> str:
+        """Return the text to store. Another page may have worded the line since this form was served."""
         text: str = self.cleaned_data[name]
-        # The proposal that was served may be an older one than today's.
-        proposals = (self.fields[name].initial, self.data.get(self[name].html_initial_name, ""))
-        is_untouched = any(text.split() == proposal.split() for proposal in proposals)
-        return "" if is_untouched and not self.cleaned_data.get(f"adopt_{name}", True) else text
+        present: str = self.fields[name].initial
+        served = self.data.get(self[name].html_initial_name, present)
+        tick = f"adopt_{name}"
+        if text.split() not in (present.split(), served.split()):
+            return text
+        if tick in self.fields:
+            return text if self.cleaned_data[tick] else ""
+        return text if forms.CheckboxInput().value_from_datadict(self.data, self.files, tick) else present

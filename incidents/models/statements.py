@@ -27,7 +27,7 @@ from incidents.models.incidents import Incident
 from printing.letterhead import SEALS
 
 DISPOSAL_KIND = "incident"  # what a 廃棄予定一覧 calls them
-WORDING_EDITION = 2  # a release that rewords the drafts adds one
+WORDING_EDITION = 3  # a release that rewords the drafts adds one
 NOT_STATED = "（記載なし）"
 UNKNOWN_YET = "調査中"
 _OPEN_ITEM = "未判明"

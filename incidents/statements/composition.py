@@ -27,6 +27,7 @@ from incidents.models import (
 )
 from incidents.models.quantities import count_words
 from incidents.models.statements import UNKNOWN_YET
+from incidents.publication import substitutes
 from incidents.publication.polite_style import plain_sentences
 from incidents.publication.wording import LETTER_TITLE, public_title, public_words
 from incidents.statements import citing, joint_sections, particulars
@@ -162,7 +163,7 @@ def _overview(facts: Facts, spec: Spec, wording: Wording) -> str:
     incident = facts.incident
     lines = [incident.summary if facts.law else public_words(incident)]
     if facts.is_polite or (facts.details and not facts.law):
-        lines.append(particulars.days_sentence(incident))
+        lines += particulars.day_lines(incident)
     if not _has_state(facts, wording):
         lines.append(_state(facts, spec, wording))
     if facts.law and incident.recipient not in ("", Recipient.NOBODY):
@@ -314,7 +315,7 @@ def _person_response(facts: Facts, spec: Spec, wording: Wording) -> str:
     if incident.notice_exemption == NoticeExemption.DIFFICULT or (incident.notice_exemption and facts.law == Law.ACT):
         number = f"{incident.exempt_persons:,}名：" if incident.exempt_persons else ""
         lines += [number + _exemption(facts), incident.substitute_measure]
-        if facts.is_substitute_done:
+        if facts.is_substitute_done and not substitutes.is_in_doubt(incident):
             lines[-1] += DONE
     return "\n".join(filter(None, lines))
 

@@ -4,7 +4,6 @@ import re
 from collections.abc import Iterator
 
 from common.municipality import localize
-from common.wareki import Precision
 from incidents import occurrence
 from incidents.models import ActorKind, Incident, Recipient
 from incidents.models.choices import Harm, PaymentMeans
@@ -40,32 +39,30 @@ def occurred_words(incident: Incident) -> str:
     return incident.occurred_words
 
 
-def days_sentence(incident: Incident) -> str:
-    """Say when it happened and when it was found. A contractor may have found it days before the ward knew."""
-    told = incident.knew_first_on
-    if incident.actor == ActorKind.WARD or not incident.noticed_on or told.told() in ("", incident.noticed_on.told()):
-        return _occurred_and_found(incident)
-    return f"{_occurred_and_found(incident)}{localize('区が知ったのは')}、{told.told()}です。"
+def day_lines(incident: Incident) -> list[str]:
+    """Return the days under their labels. A sentence would say that all of today's summary was known on them."""
+    days = {
+        "発生日": occurred_words(incident),
+        "最初に発覚した日": incident.noticed_on.told(),
+        localize("区が最初に知った日"): ward_knew_on(incident),
+    }
+    return [f"{label}：{day}" for label, day in days.items() if day]
 
 
-def _occurred_and_found(incident: Incident) -> str:
-    if incident.occurred_on.precision == Precision.DAY and incident.occurred_words == incident.noticed_on.told():
-        return f"{incident.occurred_words}に発生し、同日に判明しました。"
-    if occurrence.is_unknown(incident.occurred_on):
-        occurred = "発生した時期は不明"
-    else:
-        occurred = f"発生したのは{incident.occurred_words}"
-    if incident.noticed_on:
-        return f"{occurred}で、{incident.noticed_on.told()}に判明しました。"
-    return "で、".join([occurred, *known_days(incident, joint="は")]) + "です。"
+def ward_knew_on(incident: Incident) -> str:
+    """Return that day where the 発覚日 does not tell it. A contractor may have found it days before the ward knew."""
+    if not incident.noticed_on:
+        return incident.first_known_on.told()
+    day = incident.knew_first_on.told()
+    return "" if incident.actor == ActorKind.WARD or day == incident.noticed_on.told() else day
 
 
-def known_days(incident: Incident, joint: str = "：") -> list[str]:
+def known_days(incident: Incident) -> list[str]:
     """Return the days of knowing other than the 発覚日, each under its own label."""
     days = {"所管課が知った日": incident.department_knew_on.told()}
     if not incident.noticed_on and incident.first_known_on != incident.department_knew_on:
         days = {localize("情報公開課が知った日"): incident.office_knew_on.told(), **days}
-    return [f"{label}{joint}{day}" for label, day in days.items() if day not in ("", incident.noticed_on.told())]
+    return [f"{label}：{day}" for label, day in days.items() if day not in ("", incident.noticed_on.told())]
 
 
 def harm_predicate(incident: Incident) -> str:

@@ -361,7 +361,7 @@ def test_a_contractor_may_have_apologised_before_it_told_the_ward(people):
 def test_letter_and_timeline_tell_the_day_on_which_the_ward_knew_from_the_contractors(people):
     incident = contractors_slip()
     today = format_date(TODAY, "weekday")
-    assert f"同日に判明しました。区が知ったのは、{today}です。" in texts(draft(incident, LETTER))["overview"]
+    assert f"\n区が最初に知った日：{today}" in texts(draft(incident, LETTER))["overview"]
     event(incident, str(incident.noticed_on.start), "委託事業者が誤送信")
     event(incident, str(TODAY), "委託事業者が区に報告")
     (row,) = opened(people[0], incident, "?tab=timeline").xpath("//*[span='知った日（1日目）']/..")
@@ -420,3 +420,17 @@ def test_a_draft_warns_of_a_timeline_that_nobody_ticked_and_of_a_contact_with_to
     for text, is_warned in (("", True), ("判明", False)):
         line.store_as(SYSTEM, action="word_incident", public_text=text, is_worded=True)
         assert ("経緯を1行も記載していません" in "".join(cautions_of(release))) == is_warned
+
+
+def test_an_untouched_line_keeps_what_another_tab_has_stored(people):
+    office = people[0]
+    incident = leak(**WORDED)
+    line = event(incident, str(TODAY), "本人の長女の勤務先に電話して謝罪", strand="response")
+    council = draft(incident, COUNCIL)
+    url = page("complete_statement", council)
+    for reworded in ("ご家族に電話で謝罪", "電話で謝罪"):
+        stale = served(form_of(office, url))
+        line.store_as(SYSTEM, action="word_incident", public_text=reworded, is_worded=True)
+        assert office.post(url, stale).status_code == 303
+        line.refresh_from_db()
+        assert line.public_text == reworded

@@ -105,7 +105,7 @@ def test_a_notice_cites_the_laws_that_ask_for_it_and_none_where_none_does(incide
     said = printed(edited(drafted(incident, NOTICE)))
     assert_in_order(
         said, "6練総情第12号", "皆様", "教育長", "お詫び申し上げます", "第68条第2項に基づく", "記", "1概要",
-        "発生したのは令和6年5月9日", "以上", f"札幌市{municipality.current().office}", "000-000-0000",
+        "発生日:令和6年5月9日", "以上", f"札幌市{municipality.current().office}", "000-000-0000",
     )  # fmt: skip
     assert "仮" not in said
     assert "基づく" not in printed(drafted(answered(known(), KNOWN), NOTICE))

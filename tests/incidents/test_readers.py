@@ -49,7 +49,7 @@ def test_a_form_that_went_missing_on_an_unknown_day_is_told_as_that(people):
     submit(office, "edit_incident", incident, occurred_on="不明")
     record_call(office, incident, name="本人の長女", means="visit", persons=1)
     release = printed(office, RELEASE)
-    assert "発生した時期は不明で、" in release
+    assert "発生日:不明" in release
     assert "漏えいしたおそれ" in release
     assert "長女" not in release + printed(office, StatementKind.COUNCIL_REPORT)
     assert "本人の長女(1名)、訪問" in printed(office, FINAL, "act")

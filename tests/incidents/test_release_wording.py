@@ -40,9 +40,9 @@ def test_it_opens_with_what_happened_and_the_apology(people):
     incident = leak(leakage="feared", recovery="all", noticed_on=str(TODAY - timedelta(days=4)), **WORDED)
     release = printed(incident)
     assert list(release)[:4] == ["when", "where", "overview", "apology"]
-    summary, days = release["overview"].splitlines()
+    summary, *days = release["overview"].splitlines()
     assert summary == WORDED["public_summary"]
-    assert days == f"{incident.occurred_words}に発生し、同日に判明しました。"
+    assert days == [f"発生日：{incident.occurred_words}", f"最初に発覚した日：{incident.noticed_on.told()}"]
     assert (
         release["state"]
         == "この事故により、個人情報が漏えいしたおそれがあります。\n対象の個人情報は、全て回収済みです。"
@@ -50,7 +50,7 @@ def test_it_opens_with_what_happened_and_the_apology(people):
     assert "course" not in release
     letter = printed(incident, LETTER)
     assert letter["lead"].startswith("このたび、つぎのとおり、皆様の個人情報が漏えいしたおそれがあります。ご迷惑")
-    assert all(line.endswith(("す。", "た。")) for line in letter["overview"].splitlines())
+    assert all(line.endswith(("す。", "た。")) or line in days for line in letter["overview"].splitlines())
 
 
 def test_a_letter_claims_no_leak_of_its_reader_while_the_count_is_an_upper_bound(people):

@@ -6,6 +6,7 @@ from the day that was written down; its address is its token. A cancelled one le
 
 import re
 from collections.abc import Collection, Mapping, Sequence
+from dataclasses import replace
 from datetime import date
 from uuid import UUID
 
@@ -23,7 +24,7 @@ from incidents.models import (
 )
 from incidents.publication import corrections, publishing
 from incidents.search import cases_of
-from public import releases
+from public import correction_days, releases
 from public.entries import Entry, Event, Page, Ref
 from public.fields import INCIDENT_FIELDS, labels
 from public.setting import Setting
@@ -97,17 +98,21 @@ def page(key: UUID, setting: Setting) -> Page | None:
     if incident.status == IncidentStatus.CANCELLED:
         return Page(Ref(KIND, key, ""), KIND, LABEL, None, "この事故の公表は、取り消しました。", None, [])
     (found,) = entries([incident])
-    days = {incident.corrected_on, *(release.sent_on for release in found.releases if release.is_correction)}
-    corrected = [Event(day, "訂正", found.ref, LABEL) for day in sorted(filter(None, days), reverse=True)]
+    days = correction_days.of(Incident.objects.filter(pk=incident.pk))
+    corrected = [Event(day, "訂正", found.ref, LABEL) for day, _ in days]
     return Page(found.ref, KIND, LABEL, found, "", None, [*corrected, _event(incident)])
 
 
 def newest(setting: Setting, limit: int) -> list[Event]:
-    """The newest publications; one statement, none while the register is closed."""
+    """The newest publications and corrections; no statement while the register is closed."""
     if not setting.publishes_incidents:
         return []
     found = publishing.published(Incident.objects.select_related("kind"), setting.today)
-    return [_event(incident) for incident in found[:limit]]
+    days = correction_days.of(found)[:limit]
+    corrected = found.in_bulk({key for _, key in days})
+    events = [replace(_event(corrected[key]), day=day, what="訂正") for day, key in days if key in corrected]
+    events += [_event(incident) for incident in found[:limit]]
+    return sorted(events, key=lambda event: event.day, reverse=True)[:limit]
 
 
 def _event(incident: Incident) -> Event:

@@ -36,7 +36,6 @@ class Release:
     title: str
     sent_on: date | None
     sections: Sequence[Section]
-    is_correction: bool
 
 
 def of_incidents(keys: Collection[int]) -> dict[int, list[Release]]:
@@ -56,5 +55,4 @@ def incident_keys(postings: Sequence[ReleasePosting]) -> list[int]:
 def _release(paper: Statement) -> Release:
     printed = [section for section in sheets.values(paper)["sections"] if section["text"].strip()]
     sections = [Section(section["heading"], section["text"], section["style"]) for section in printed]
-    is_correction = any(section["key"] == "replaces" for section in printed)
-    return Release(paper.title, paper.sent_on, sections, is_correction)
+    return Release(paper.title, paper.sent_on, sections)

@@ -53,6 +53,7 @@ def register_page(request: HttpRequest, register: str) -> HttpResponse:
         "page": page,
         "entries": wanted.entries(page.rows, known),
         "selects": listing.selects(wanted.places(everything, known), asked.place),
+        "has_present_texts": register == incidents.KIND and asked.day != known.today,
         "removed": listing.removed_since(wanted, known, asked.day),
         "tables": issued_tables() if register == incidents.KIND else (),
     }

@@ -94,16 +94,22 @@ def test_a_cancelled_case_leaves_the_list_and_its_address_says_so(client):
 def test_a_published_case_that_was_put_right_says_so_and_one_changed_in_nothing_public_does_not(client):
     incident = edited(published(), "2名分", title="件名", reason="件名")
     assert [event.what for event in client.get(address(incident)).context["page"].events] == ["公表"]
-    incident = edited(incident, "3名分", reason="調査の結果")
-    kept = {name: getattr(incident, name) for name in ("publication", "publication_ground", "public_summary", "lock")}
-    decide_publication(
-        incident, **kept, names_checked=False, reason="調査の結果", on=timezone.localdate(), actor=SYSTEM
-    )
+    days = [date(2024, 11, 5), timezone.localdate()]
+    for figures, day in zip(("3名分", "4名分"), days, strict=True):
+        incident = edited(incident, figures, reason="調査の結果")
+        names = ("publication", "publication_ground", "public_summary", "lock")
+        kept = {name: getattr(incident, name) for name in names}
+        incident = decide_publication(incident, **kept, names_checked=False, reason="調査の結果", on=day, actor=SYSTEM)
     told = client.get(address(incident)).context["page"].events
     assert [(event.what, event.day) for event in told] == [
-        ("訂正", timezone.localdate()),
+        ("訂正", days[1]),
+        ("訂正", days[0]),
         ("公表", date(2024, 11, 1)),
     ]
+    assert client.get(reverse("public_feed")).text.count("<title>訂正：") == 2
+    past = client.get(f"{LIST}?as_of=R6.11.2").text
+    assert "令和6年11月2日までに公表" in past
+    assert "令和6年11月2日現在" not in past
     assert "調査の結果" not in client.get(address(incident)).content.decode()
 
 

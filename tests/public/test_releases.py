@@ -11,7 +11,7 @@ from history.errors import DomainError
 from history.writing import SYSTEM
 from incidents.cases.services.reporting import cancel_incident
 from incidents.cases.services.reversals import undo_incident_cancellation
-from incidents.models import JointIncident, StatementKind, StatementSection
+from incidents.models import JointIncident, ReleasePosting, StatementKind, StatementSection
 from incidents.publication.services.postings import post_release, take_down_release
 from incidents.publication.services.publishing import decide_publication
 from organization.models import Role
@@ -184,7 +184,8 @@ def test_a_correction_takes_the_place_of_a_posted_release_only(release):
     assert "電話　2222" in text
     assert text.count("プレスリリース：") == 1
     assert "<h3>本文</h3>" in text
-    assert "訂正" in text.rpartition("変更履歴")[2]
+    take_down_release(ReleasePosting.objects.get(is_removed=False).statement, reason="掲載期間の終了", actor=SYSTEM)
+    assert "訂正" in public_text(release.incident).rpartition("変更履歴")[2]
 
 
 @pytest.mark.parametrize("is_page_first", [False, True])

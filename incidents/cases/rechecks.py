@@ -20,11 +20,13 @@ from incidents.models import (
     IncidentDepartment,
     IncidentStatus,
     JointIncident,
+    Measure,
     Quantity,
     ReleasePosting,
     Statement,
     StatementSection,
     Telling,
+    TimelineEvent,
     YearlyTable,
 )
 from incidents.publication.sheets import as_it_stands
@@ -86,9 +88,10 @@ _REACHES: dict[type[Model], Reach] = {
     StatementSection: lambda written: _of_papers(written.values("statement")),
     Dispatch: lambda written: _of_papers(written.filter(kind=Statement.PAPER_KIND).values("row")),
 }
+_PRINTED_ROWS: dict[type[Model], Reach] = {TimelineEvent: through("incident"), Measure: through("incident")}
 # For rows that have a `fiscal_year`.
 YEAR_REACHES: dict[type[Model], Reach] = {
     model: partial(_years_since_occurrence, reach) for model, reach in _REACHES.items()
 }
-ENDED_INCIDENTS = Recheck("ended_incidents", _owing_incidents, _REACHES)
+ENDED_INCIDENTS = Recheck("ended_incidents", _owing_incidents, _REACHES | _PRINTED_ROWS)
 PUBLISHED_TABLES = Recheck("published_tables", _outdated_tables, YEAR_REACHES)

@@ -21,7 +21,7 @@ from incidents.models import (
     SecondaryDamage,
 )
 from incidents.models.quantities import PERSONS, count_words
-from incidents.publication import corrections
+from incidents.publication import corrections, printed_lines
 from incidents.publication.wording import public_words
 from printing.prose.filling import letters
 
@@ -84,6 +84,9 @@ class Account:
     @classmethod
     def of_record(cls, record: FactRecord) -> "Account":
         return cls(record.facts, Coverage(**record.coverage))
+
+    def with_lines(self, lines: Mapping[str, str]) -> "Account":
+        return Account({**self.facts, printed_lines.FACT: lines}, self.coverage)
 
     def words(self, name: str) -> str:
         value = self.facts[name]
@@ -162,6 +165,9 @@ def compare(then: Account, now: Account, audience: str, *, with_new: bool = Fals
         elif _differs(name, then, now) or (with_new and _is_new(name, then, now)):
             is_owed = was_printed(name, then, audience) and _is_untrue(name, then, now, audience)
             changes.append(Change(label, then.words(name), now.words(name), name in _PROSE, is_owed, name))
+    if audience in (Audience.PRESS, POSTING) and printed_lines.FACT in now.facts:
+        lines = printed_lines.corrected(then.facts.get(printed_lines.FACT, {}), now.facts[printed_lines.FACT])
+        changes += [Change(label, before, after, is_prose=True, name=kind) for kind, label, before, after in lines]
     return changes
 
 

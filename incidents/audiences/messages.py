@@ -26,6 +26,7 @@ from incidents.models import (
     Telling,
 )
 from incidents.models.quantities import PERSONS
+from incidents.publication import printed_lines
 
 COMMISSION = "個人情報保護委員会"
 AUDIENCE_OF: dict[str, Audience] = {
@@ -59,9 +60,10 @@ class Log:
 
     messages: list[Message] = field(default_factory=list)
     counts: list[Quantity] = field(default_factory=list)
+    lines: dict[str, str] = field(default_factory=dict)  # today's words of the rows that releases printed
 
     def present_account(self, incident: Incident) -> Account:
-        return account_of(incident, self.counts)
+        return account_of(incident, self.counts).with_lines(self.lines | printed_lines.of_incident(incident))
 
     def to(self, audience: str) -> list[Message]:
         return [message for message in self.messages if message.audience == audience]
@@ -156,12 +158,20 @@ def _without(groups: list[tuple[Message, int]], persons: int) -> list[tuple[Mess
 
 @read_once
 def logs_of(keys: tuple[int, ...]) -> dict[int, Log]:
-    """Return the logs by incident, in four queries for any number. It takes one where nobody was told."""
+    """Return the logs by incident, in at most seven queries for any number. It takes one where nobody was told."""
     logs: dict[int, Log] = defaultdict(Log)
     for message in sorted(_messages(records_of(keys)), key=lambda message: (message.day, message.record.pk)):
         logs[message.record.incident_id].messages.append(message)
     for count in Quantity.objects.filter(incident__in=list(logs), counted=Counted.AFFECTED, is_removed=False):
         logs[count.incident_id].counts.append(count)
+    printed = {
+        line: key
+        for key, log in logs.items()
+        for message in log.messages
+        for line in message.record.facts.get(printed_lines.FACT, ())
+    }
+    for line, words in printed_lines.present(printed).items():
+        logs[printed[line]].lines[line] = words
     return logs
 
 

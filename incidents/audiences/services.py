@@ -14,6 +14,7 @@ from incidents.duties.coverage import coverage_of
 from incidents.duties.past_facts import exemption_of
 from incidents.duties.standing import duties_of
 from incidents.models import Audience, FactRecord, Incident, Statement, StatementKind, Telling
+from incidents.publication import printed_lines
 from incidents.publication.corrections import present_facts
 from incidents.statements.joint_releases import incidents_of
 from organization import rules
@@ -27,6 +28,7 @@ def record_paper(paper: Statement, *, actor: Actor, action: str = "issue_stateme
         account = present_account(incident)
         if paper.kind == StatementKind.PRESS_RELEASE:
             account = replace(account, facts={**account.facts, "page": present_facts(incident)})
+            account = account.with_lines(printed_lines.printed_on(incident, paper.paper_day))
         if not incident.data_items:  # 「調査中」 covers none of the items that are found later
             account = replace(account, coverage=replace(account.coverage, item_additions=incident.item_additions - 1))
         _store(FactRecord(incident=incident, statement=paper), account, actor, action)

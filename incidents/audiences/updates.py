@@ -22,6 +22,7 @@ from incidents.audiences.messages import AUDIENCE_OF, COMMISSION, Log, Message, 
 from incidents.duties.standing import Duties
 from incidents.models import Audience, FactRecord, Incident, IncidentStatus, Statement, StatementKind
 from incidents.models.statements import disposed_incidents
+from incidents.publication import printed_lines, substitutes
 from incidents.publication.corrections import is_summary_outdated, present_facts
 from printing.prose.filling import letters
 
@@ -77,6 +78,11 @@ class Update:
             return f"{verb}した後に、事故を取り消しました。その旨を連絡し、記録してください。"
         if self.is_only_cause:
             return "通知した後に、原因が判明したか、変わりました。本人に知らせるかどうかを判断してください。"
+        if self.is_posting and self.last is None:
+            return (
+                "掲載していたプレスリリースが、公表ページにありません。"
+                "本人への通知に代わる措置として掲載していた場合は、改めて掲載してください。"
+            )
         if self.is_posting:
             return f"公表ページに掲載しているプレスリリースの内容（{labels}）が、現在の事実と異なります。"
         return f"{verb}した後に、{verb}した内容（{labels}）が変わりました。"
@@ -120,6 +126,7 @@ def paper_updates(incident: Incident, duties: Duties, log: Log | None = None) ->
     if incident.status != IncidentStatus.OPEN and not is_left:
         return
     log = log or logs_of((incident.pk,))[incident.pk]
+    yield from _lost_posting(incident, log)
     if not any(message.paper or duties.notice.articles for message in log.messages):
         return
     now = log.present_account(incident)
@@ -184,10 +191,21 @@ def _posting_updates(incident: Incident, now: Account, log: Log) -> Iterator[Upd
     # A correction of the page takes an outdated release down, so it is one matter.
     if not changes or any(update.is_task for update in public_updates(incident)):
         return
+    yield _posting_update(incident, changes, posted[-1], log)
+
+
+def _lost_posting(incident: Incident, log: Log) -> Iterator[Update]:
+    """Persons who got no notice may have been left to read the release that was taken down."""
+    if not any(message.is_posted for message in log.messages) and substitutes.has_lost_posting(incident):
+        change = Change(substitutes.LABEL, incident.substitute_measure, substitutes.TAKEN_DOWN)
+        yield _posting_update(incident, [change], None, log)
+
+
+def _posting_update(incident: Incident, changes: Sequence[Change], posted: Message | None, log: Log) -> Update:
     last = log.last_to(Audience.PRESS)
-    to_post = last.paper if last and not owed_changes(last.account, now, POSTING) else None
+    to_post = last.paper if last and not owed_changes(last.account, log.present_account(incident), POSTING) else None
     kind = StatementKind.PRESS_RELEASE
-    yield Update(incident, Audience.PRESS, changes, posted[-1], kind, is_posting=True, to_post=to_post)
+    return Update(incident, Audience.PRESS, changes, posted, kind, is_posting=True, to_post=to_post)
 
 
 def public_updates(incident: Incident) -> list[Update]:
@@ -207,6 +225,8 @@ def changes_since(paper: Statement, audience: str = "") -> list[ChangedFact]:
     audience = audience or AUDIENCE_OF.get(paper.kind, Audience.PRESS)
     found = []
     for record in paper.fact_records.select_related("incident__kind", "incident__partner"):
-        changes = compare(Account.of_record(record), present_account(record.incident), audience)
+        lines = printed_lines.present(record.facts.get(printed_lines.FACT, ()))
+        now = present_account(record.incident).with_lines(lines | printed_lines.of_incident(record.incident))
+        changes = compare(Account.of_record(record), now, audience)
         found += [ChangedFact(change.label, change.before, change.after) for change in changes]
     return found

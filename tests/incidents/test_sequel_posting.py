@@ -1,11 +1,15 @@
 """A posted release is brought up to date by a 続報, and nobody else is owed the progress."""
 
+from datetime import timedelta
+
 import pytest
 from django.test import Client
 from django.urls import reverse
 
 from dispatches.services.afterwards import record_sending
 from history.writing import SYSTEM
+from incidents.cases.services.measures import edit_measures
+from incidents.duties.services.duties import exempt_notice
 from incidents.models import Incident, ReleasePosting, Statement
 from incidents.publication.services.postings import post_release, take_down_release
 from tests.dispatches.desk import dispatch_of
@@ -13,11 +17,12 @@ from tests.ending import end_transaction
 from tests.incidents.desk_user import DeskUser, officer_with_policy
 from tests.incidents.factories import sent
 from tests.incidents.pages import boxes
-from tests.incidents.test_audiences import FACTS, FINAL, LETTER, RELEASE, change, owed
+from tests.incidents.test_audiences import FACTS, FINAL, LETTER, RELEASE, change, owed, submit
 from tests.incidents.test_desk import TODAY, leak
-from tests.incidents.test_statements import complete, drafted, issued, page, texts
+from tests.incidents.test_statements import complete, drafted, event, issued, page, texts
 from tests.public.test_incidents import address
 from tests.wards import shared
+from tests.writes import rolled_back
 
 pytestmark = pytest.mark.django_db
 
@@ -95,3 +100,50 @@ def test_a_sequel_that_is_announced_later_is_posted_then(officer):
     assert RECOVERED not in public_page()
     record_sending(dispatch_of(sequel), sent_on=TODAY, way="web", **BY)
     assert RECOVERED in public_page()
+
+
+def test_a_printed_line_that_is_corrected_is_owed_and_a_further_line_is_not(officer):
+    incident = Incident.objects.get()
+    worded = {"public_text": "委託先に指示", "is_worded": True, "strand": "response"}
+    line = event(incident, str(TODAY - timedelta(days=365)), "指示", **worded)
+    private = event(incident, str(TODAY), "長女から連絡", is_worded=True)
+    measure = edit_measures(incident, values={"text": "2人で確認します。"}, **BY)
+    issue_sequel(officer, {"posts": "True"})
+    event(incident, str(TODAY), "点検", **worded)
+    private.store_as(SYSTEM, action="edit_event", text="長男から連絡")
+    assert owed() == []
+    for row, values in (
+        (line, {"day": str(TODAY)}),
+        (line, {"is_removed": True}),
+        (measure, {"text": "3人で確認します。"}),
+    ):
+        with rolled_back(values):
+            type(row).objects.get(pk=row.pk).store_as(SYSTEM, action="edit_event", **values)
+            assert owed() == ["press", "posting"]
+    line.store_as(SYSTEM, action="edit_event", day=str(TODAY))
+    issue_sequel(officer, {"posts": "True"})
+    assert owed() == []
+
+
+def test_a_release_that_may_stand_for_the_notice_is_owed_again_once_it_is_taken_down(officer):
+    incident = change(Incident.objects.get(), "25名分")
+    measure = {"exemption": "difficult", "measure": "ホームページに掲載する", "done_on": TODAY}
+    exempt_notice(incident, **measure, lock=incident.lock, **BY)
+    client = DeskUser(officer).client
+    submit(client, "waive_update", incident, audience="press", reason="軽微なため")
+    submit(client, "decide_publication", incident, reason="再集計のため")
+    assert "posting" in owed()
+
+    def is_reported_done():
+        report = drafted(Incident.objects.get(), FINAL, "act", day=TODAY)
+        return "掲載する（実施済み）" in texts(report)["person_response"]
+
+    with rolled_back():
+        assert not is_reported_done()
+    with rolled_back():
+        submit(client, "waive_update", incident, audience="posting", reason="区のサイトに別に掲載しているため")
+        assert "posting" not in owed()
+        assert is_reported_done()
+    issue_sequel(officer, {"posts": "True"})
+    assert "posting" not in owed()
+    assert is_reported_done()

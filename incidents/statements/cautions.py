@@ -30,6 +30,7 @@ from incidents.statements.facts import facts_of
 from incidents.statements.joint_releases import incidents_of
 from incidents.statements.joint_sections import CASE, layout_key
 from incidents.statements.outside import MEASURES_LEAD, public_lines
+from incidents.statements.particulars import without_day_lines
 from incidents.timeline import printed_rows
 
 _PROSE = ("overview", CASE, "state", "cause", "secondary_damage", "other", OWN_WORDS)
@@ -180,7 +181,7 @@ def _out_of_style(section: StatementSection) -> list[str]:
     key = layout_key(section.key)
     if key not in (*_PROSE, *_LISTS) or section.is_removed or section.text == UNKNOWN_YET:
         return []
-    text = section.text.removeprefix(MEASURES_LEAD)
+    text = without_day_lines(section.text.removeprefix(MEASURES_LEAD))
     if section.style == Style.TIMELINE:
         text = "\n".join(row.text for row in printed_rows.read(text))
     if key in _LISTS and is_all_plain(text):

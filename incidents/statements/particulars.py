@@ -11,6 +11,7 @@ from incidents.models.incidents import HARMS
 from incidents.models.quantities import total_persons
 from incidents.statements.facts import Facts
 
+_DAY_LABELS = ("発生日", "最初に発覚した日", "区が最初に知った日")
 DELETION_REQUEST = (
     "該当のメールには、他の方のメールアドレスが表示されています。"
     "お手数ですが、転送や返信はせずに、削除してくださいますようお願いします。"
@@ -41,12 +42,13 @@ def occurred_words(incident: Incident) -> str:
 
 def day_lines(incident: Incident) -> list[str]:
     """Return the days under their labels. A sentence would say that all of today's summary was known on them."""
-    days = {
-        "発生日": occurred_words(incident),
-        "最初に発覚した日": incident.noticed_on.told(),
-        localize("区が最初に知った日"): ward_knew_on(incident),
-    }
-    return [f"{label}：{day}" for label, day in days.items() if day]
+    days = (occurred_words(incident), incident.noticed_on.told(), ward_knew_on(incident))
+    return [f"{localize(label)}：{day}" for label, day in zip(_DAY_LABELS, days, strict=True) if day]
+
+
+def without_day_lines(text: str) -> str:
+    labels = "|".join(re.escape(localize(label)) for label in _DAY_LABELS)
+    return re.sub(rf"^(?:{labels})：.*$", "", text, flags=re.MULTILINE)
 
 
 def ward_knew_on(incident: Incident) -> str:

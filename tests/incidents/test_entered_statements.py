@@ -362,6 +362,7 @@ def test_letter_and_timeline_tell_the_day_on_which_the_ward_knew_from_the_contra
     incident = contractors_slip()
     today = format_date(TODAY, "weekday")
     assert f"\n区が最初に知った日：{today}" in texts(draft(incident, LETTER))["overview"]
+    assert "日：" not in "".join(cautions_of(draft(incident, LETTER)))
     event(incident, str(incident.noticed_on.start), "委託事業者が誤送信")
     event(incident, str(TODAY), "委託事業者が区に報告")
     (row,) = opened(people[0], incident, "?tab=timeline").xpath("//*[span='知った日（1日目）']/..")

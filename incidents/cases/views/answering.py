@@ -25,7 +25,7 @@ COUNTS = Quantity.objects.filter(is_removed=False, counted=Counted.AFFECTED)
 
 TITLE_COLUMN = Column("件名", "title", link=link_to("view_incident"))
 KIND_COLUMN = Column("種別", "kind.name")
-OCCURRED_COLUMN = Column("発生", "occurred_words", export_value="occurred_on.text", expression=OCCURRED)
+OCCURRED_COLUMN = Column("発生", "occurred_words", expression=OCCURRED)
 SHARES_COLUMN = Column("所管", lambda row: "、".join(share.name for share in row.shares), kind=Kind.TEXT)
 COUNTS_COLUMN = Column("件数・人数", lambda row: FigureText(_counts_in_words(row.counts)), kind=Kind.TEXT)
 

@@ -1,7 +1,7 @@
 """Reads the papers, calls and visits by which an audience was told, each with its record of the facts."""
 
 from collections import defaultdict
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import date
 
@@ -60,10 +60,10 @@ class Log:
 
     messages: list[Message] = field(default_factory=list)
     counts: list[Quantity] = field(default_factory=list)
-    lines: dict[str, str] = field(default_factory=dict)  # today's words of the rows that releases printed
+    lines: Mapping[str, str] = field(default_factory=dict)  # today's words of the rows that releases printed
 
     def present_account(self, incident: Incident) -> Account:
-        return account_of(incident, self.counts).with_lines(self.lines | printed_lines.of_incident(incident))
+        return account_of(incident, self.counts).with_lines(printed_lines.beside(incident, self.lines))
 
     def to(self, audience: str) -> list[Message]:
         return [message for message in self.messages if message.audience == audience]
@@ -158,20 +158,16 @@ def _without(groups: list[tuple[Message, int]], persons: int) -> list[tuple[Mess
 
 @read_once
 def logs_of(keys: tuple[int, ...]) -> dict[int, Log]:
-    """Return the logs by incident, in at most seven queries for any number. It takes one where nobody was told."""
+    """Return the logs by incident, in four queries for any number. It takes one where nobody was told."""
     logs: dict[int, Log] = defaultdict(Log)
     for message in sorted(_messages(records_of(keys)), key=lambda message: (message.day, message.record.pk)):
         logs[message.record.incident_id].messages.append(message)
     for count in Quantity.objects.filter(incident__in=list(logs), counted=Counted.AFFECTED, is_removed=False):
         logs[count.incident_id].counts.append(count)
-    printed = {
-        line: key
-        for key, log in logs.items()
-        for message in log.messages
-        for line in message.record.facts.get(printed_lines.FACT, ())
-    }
-    for line, words in printed_lines.present(printed).items():
-        logs[printed[line]].lines[line] = words
+    records = [message.record for log in logs.values() for message in log.messages]
+    lines = printed_lines.PresentLines([key for record in records for key in record.facts.get(printed_lines.FACT, ())])
+    for log in logs.values():
+        log.lines = lines
     return logs
 
 

@@ -225,8 +225,8 @@ def changes_since(paper: Statement, audience: str = "") -> list[ChangedFact]:
     audience = audience or AUDIENCE_OF.get(paper.kind, Audience.PRESS)
     found = []
     for record in paper.fact_records.select_related("incident__kind", "incident__partner"):
-        lines = printed_lines.present(record.facts.get(printed_lines.FACT, ()))
-        now = present_account(record.incident).with_lines(lines | printed_lines.of_incident(record.incident))
+        lines = printed_lines.PresentLines(record.facts.get(printed_lines.FACT, ()))
+        now = present_account(record.incident).with_lines(printed_lines.beside(record.incident, lines))
         changes = compare(Account.of_record(record), now, audience)
         found += [ChangedFact(change.label, change.before, change.after) for change in changes]
     return found

@@ -3,8 +3,11 @@
 The words are kept by keys such as "event-42". A row that is added later makes no release untrue.
 """
 
+from collections import ChainMap
 from collections.abc import Iterable, Iterator, Mapping
 from datetime import date
+from functools import cached_property
+from typing import cast
 
 from django.db.models import Q
 
@@ -21,19 +24,38 @@ def printed_on(incident: Incident, day: date) -> dict[str, str]:
     own = Q(incident=incident)
     events = own & Q(day__start__lte=day.isoformat()) & (Q(is_worded=True) | Q(incident__has_private_note=False))
     tellings = own & Q(told_on__start__lte=day.isoformat()) & ~Q(audience=Audience.PRESS)
-    return of_incident(incident) | dict(_rows(events, tellings, own))
+    return _of_incident(incident) | dict(_rows(events, tellings, own))
 
 
-def of_incident(incident: Incident) -> dict[str, str]:
+def _of_incident(incident: Incident) -> dict[str, str]:
     words = {"title": incident.public_title, "knew": ward_knew_on(incident)}
     return {key: text for key, text in words.items() if text}
 
 
-def present(keys: Iterable[str]) -> dict[str, str]:
-    """Return today's words of these rows. It takes one query for each kind of row among them."""
-    parts = [key.partition("-") for key in keys]
-    wanted = [[int(pk) for name, _, pk in parts if name == kind] for kind in ("event", "telling", "measure")]
-    return dict(_rows(*(Q(pk__in=pks) for pks in wanted)))
+class PresentLines(Mapping[str, str]):
+    """Today's words of the rows with these keys. They are read when first asked for, in one query for each kind."""
+
+    def __init__(self, keys: Iterable[str]) -> None:
+        self._parts = [key.partition("-") for key in keys]
+
+    @cached_property
+    def _words(self) -> dict[str, str]:
+        wanted = [[pk for name, _, pk in self._parts if name == kind] for kind in ("event", "telling", "measure")]
+        return dict(_rows(*(Q(pk__in=pks) for pks in wanted)))
+
+    def __getitem__(self, key: str) -> str:
+        return self._words[key]
+
+    def __iter__(self) -> Iterator[str]:
+        return iter(self._words)
+
+    def __len__(self) -> int:
+        return len(self._words)
+
+
+def beside(incident: Incident, rows: Mapping[str, str]) -> Mapping[str, str]:
+    """Return the incident's own words and those of `rows`, without reading these yet."""
+    return ChainMap(_of_incident(incident), cast(dict[str, str], rows))
 
 
 def corrected(then: Mapping[str, str], now: Mapping[str, str]) -> Iterator[tuple[str, str, str, str]]:

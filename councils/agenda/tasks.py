@@ -46,10 +46,13 @@ class _Deadline(TypedDict):
 class Candidates(Secretariats, Proposals):
     """Accepted proposals that are on no agenda yet."""
 
-    code, title, order = "candidates", "付議待ちの案件", 51
+    code = "candidates"
+    title = "付議待ちの案件"
+    order = 51
     verb = "案件を次第に追加する"
     button = "次第に追加"
-    actions, counted_in = ("decide_proposal",), "meeting_list"
+    actions = ("decide_proposal",)
+    counted_in = "meeting_list"
     queryset = candidates(BlockKind.CONSULTATION) | candidates(BlockKind.REPORT)
     arose = first_written(Proposal, "status")
 
@@ -73,9 +76,14 @@ class Candidates(Secretariats, Proposals):
 class CarriedItems(Secretariats):
     """Typed items that were put off, or whose meeting was cancelled."""
 
-    code, title, order = "carried_items", "持越しの議題", 51
-    verb, button = "持越しの議題を次第に追加する", "追加"
-    actions, counted_in, related = ("create_meeting",), "meeting_list", ["meeting"]
+    code = "carried_items"
+    title = "持越しの議題"
+    order = 51
+    verb = "持越しの議題を次第に追加する"
+    button = "追加"
+    actions = ("create_meeting",)
+    counted_in = "meeting_list"
+    related = ["meeting"]
 
     def probe(self) -> QuerySet:
         return unfinished().filter(meeting__held_on__gte=self.day - matters.OFFERED)
@@ -105,11 +113,16 @@ class CarriedItems(Secretariats):
 
 @register
 class PapersToReport(Secretariats):
-    """Those put off or issued since the council last met, once a meeting is ahead. The agenda offers older ones too."""
+    """Once a meeting is ahead, it lists those put off or issued since the last. The agenda offers older ones too."""
 
-    code, title, order = "papers_to_report", "審議会に未報告の書類", 51
-    verb, button = "報告を会議の次第に追加する", "追加"
-    actions, counted_in, is_computed = ("add_agenda_item",), "meeting_list", True
+    code = "papers_to_report"
+    title = "審議会に未報告の書類"
+    order = 51
+    verb = "報告を会議の次第に追加する"
+    button = "追加"
+    actions = ("add_agenda_item",)
+    counted_in = "meeting_list"
+    is_computed = True
     queryset = Meeting.objects.filter(status__in=matters.AHEAD, body__kind=BodyKind.COUNCIL)
 
     def read(self, rows: QuerySet) -> list[matters.Matter]:
@@ -127,10 +140,16 @@ class PapersToReport(Secretariats):
 class ProposalsToAccept(Proposals):
     """A proposal is due with the first papers of a meeting after its arrival. A 届出 goes to no meeting."""
 
-    code, title, order = "to_accept", "審査待ちの案件", 64
+    code = "to_accept"
+    title = "審査待ちの案件"
+    order = 64
     priority = Priority.REVIEW
-    verb, button, form, assumed_days = "案件を審査する", "審査", "accept_proposal", 14
-    actions, list_url = ("accept_proposal",), proposals_in(Status.SUBMITTED)
+    verb = "案件を審査する"
+    button = "審査"
+    form = "accept_proposal"
+    assumed_days = 14
+    actions = ("accept_proposal",)
+    list_url = proposals_in(Status.SUBMITTED)
     can_return = True
 
     def read(self, rows: QuerySet) -> QuerySet:

@@ -10,8 +10,12 @@ from web.tasks import Priority, Task, TaskSource, register
 
 @register
 class AmendmentsUnderWay(Secretariats):
-    code, title, order = "amendments", "公布を待つ条例改正", 57
-    actions, counted_in, detail = ("enact_amendment",), None, "議決と公布の後に、公布日を登録します。"
+    code = "amendments"
+    title = "公布を待つ条例改正"
+    order = 57
+    actions = ("enact_amendment",)
+    counted_in = None
+    detail = "議決と公布の後に、公布日を登録します。"
     queryset = Amendment.objects.filter(enacted_on=None)
 
     def task(self, row: Amendment) -> Task:
@@ -22,11 +26,18 @@ class AmendmentsUnderWay(Secretariats):
 class AmendmentsToFile(TaskSource):
     """法第167条 asks it of the ordinances on personal data, not of a 規則 or of other ordinances."""
 
-    code, title, order = "amendments_to_file", "届出をしていない条例改正", 57
+    code = "amendments_to_file"
+    title = "届出をしていない条例改正"
+    order = 57
     priority = Priority.PROMPT
-    verb, button, form, assumed_days = "条例を個人情報保護委員会に届け出る", "届出", "file_amendment", 14
-    actions, counted_in = ("file_amendment",), "amendment_list"
-    due, counts_down = "enacted_on", False
+    verb = "条例を個人情報保護委員会に届け出る"
+    button = "届出"
+    form = "file_amendment"
+    assumed_days = 14
+    actions = ("file_amendment",)
+    counted_in = "amendment_list"
+    due = "enacted_on"
+    counts_down = False
     queryset = Amendment.objects.filter(
         enacted_on__gte=CRITERIA_CLOSED, filed_on=None, ordinance__contains="個人情報"
     ).exclude(ordinance__endswith="規則")

@@ -30,10 +30,18 @@ class _LaterMeeting(TypedDict):
 class FollowUps(TaskSource):
     """What names no department is the secretariat's to answer."""
 
-    code, title, order = "follow_ups", "審議会の要対応事項", 53
-    verb, button, form = "審議会の要対応事項に回答する", "回答", "answer_followup"
-    actions, roles, counted_in = ("answer_followup",), [*SECTION_STAFF, Role.SECRETARIAT], "followup_list"
-    name, due, related = "{row.task}", "due_on", ["department__parent"]
+    code = "follow_ups"
+    title = "審議会の要対応事項"
+    order = 53
+    verb = "審議会の要対応事項に回答する"
+    button = "回答"
+    form = "answer_followup"
+    actions = ("answer_followup",)
+    roles = [*SECTION_STAFF, Role.SECRETARIAT]
+    counted_in = "followup_list"
+    name = "{row.task}"
+    due = "due_on"
+    related = ["department__parent"]
     list_url = reverse_lazy("followup_list")
     calendar = Calendar("follow_ups", "要対応事項", 60, actions=("view_followup",))
     queryset = FollowUp.objects.filter(status=FollowUpStatus.OPEN)
@@ -46,10 +54,14 @@ class FollowUps(TaskSource):
 
 @register
 class WatchedFollowUps(TaskSource):
-    code, title, order = "watched_follow_ups", "所管課の回答待ちの要対応事項", 54
+    code = "watched_follow_ups"
+    title = "所管課の回答待ちの要対応事項"
+    order = 54
     late_verb = "要対応事項の回答を督促する"
     late_button = "状況を確認"
-    actions, roles, counted_in = ("edit_followup",), [Role.SECRETARIAT], None
+    actions = ("edit_followup",)
+    roles = [Role.SECRETARIAT]
+    counted_in = None
     name = "{row.task}"
     detail = "{row.department.name}"
     due = "due_on"
@@ -64,9 +76,14 @@ class WatchedFollowUps(TaskSource):
 class FollowUpsToReport(Secretariats):
     """They wait until there is a later meeting, at which the council can be told."""
 
-    code, title, order = "follow_ups_to_report", "審議会に未報告の要対応事項", 55
-    verb, button, form = "回答を審議会に報告する", "報告", "report_followup"
-    actions, counted_in = ("report_followup",), "followup_list"
+    code = "follow_ups_to_report"
+    title = "審議会に未報告の要対応事項"
+    order = 55
+    verb = "回答を審議会に報告する"
+    button = "報告"
+    form = "report_followup"
+    actions = ("report_followup",)
+    counted_in = "followup_list"
     name = "{row.task}"
     queryset = FollowUp.objects.filter(status=FollowUpStatus.ANSWERED)
     arose = "answered_on"

@@ -86,11 +86,15 @@ class Secretariats(TaskSource):
 
 @register
 class MeetingsAhead(Secretariats):
-    """Also those that should have been opened, closed or cancelled."""
+    """It also lists those that should have been opened, closed or cancelled."""
 
-    code, title, order = "meetings", "開催予定の会議", 50
-    verb, button = "会議を準備する", "準備"
-    actions, counted_in = ("arrange_agenda",), "meeting_list"
+    code = "meetings"
+    title = "開催予定の会議"
+    order = 50
+    verb = "会議を準備する"
+    button = "準備"
+    actions = ("arrange_agenda",)
+    counted_in = "meeting_list"
     due = "held_on"
     calendar = Calendar("meetings", "会議", 40, actions=("view_meeting",))
     related = ["body", "convocation"]
@@ -98,7 +102,8 @@ class MeetingsAhead(Secretariats):
     has_further_steps = True
 
     def read(self, rows: QuerySet) -> QuerySet:
-        kept, is_asked = Q(items__is_removed=False), Q(items__block__kind=BlockKind.CONSULTATION)
+        kept = Q(items__is_removed=False)
+        is_asked = Q(items__block__kind=BlockKind.CONSULTATION)
         packets = Distribution.objects.filter(meeting=OuterRef("pk"), paper=None)
         counted = rows.annotate(
             reply_by=F("convocation__reply_by"),
@@ -124,7 +129,8 @@ class MeetingsAhead(Secretariats):
         elif reissue := self._reissue_task(row):
             return reissue
         elif row.has_packet and is_outdated(row.distributions.filter(paper=None)[0]):
-            detail, step = OUTDATED, {"verb": "資料一式を再作成する", "button": "再作成"}
+            detail = OUTDATED
+            step = {"verb": "資料一式を再作成する", "button": "再作成"}
         elif row.has_packet and row.packet_sent_on is None:
             step = {"verb": "資料一式を送付する", "button": "送付"}
         elif row.has_packet and self._has_sent_all(row):
@@ -174,11 +180,14 @@ class MeetingsAhead(Secretariats):
 class MeetingsToCorrect(TaskSource):
     """Closed meetings whose outcomes or attendance were changed, until results, quorum and minutes fit again."""
 
-    code, title, order = "meetings_to_correct", "訂正が必要な会議の記録", 49
+    code = "meetings_to_correct"
+    title = "訂正が必要な会議の記録"
+    order = 49
     verb = "会議の記録を訂正する"
     button = "記録を訂正"
     assumed_days = 7
-    actions, counted_in = ("undo_outcome",), "meeting_list"
+    actions = ("undo_outcome",)
+    counted_in = "meeting_list"
     is_computed = True
 
     def rows(self) -> QuerySet:

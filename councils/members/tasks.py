@@ -18,10 +18,17 @@ _QUARTER = timedelta(days=90)
 class EndingTerms(TaskSource):
     """Around its last day only: a body may also have come to its end."""
 
-    code, title, order = "ending_terms", "任期が満了する審議体", 56
-    verb, button = "つぎの期を登録する", "登録"
-    actions, roles, counted_in = ("begin_term",), [Role.SECRETARIAT], "member_list"
-    name, due, related = "{row.body.short_name}の第{row.number}期の満了", "ends_on", ["body"]
+    code = "ending_terms"
+    title = "任期が満了する審議体"
+    order = 56
+    verb = "つぎの期を登録する"
+    button = "登録"
+    actions = ("begin_term",)
+    roles = [Role.SECRETARIAT]
+    counted_in = "member_list"
+    name = "{row.body.short_name}の第{row.number}期の満了"
+    due = "ends_on"
+    related = ["body"]
 
     def rows(self) -> QuerySet:
         following = Term.objects.filter(body=OuterRef("body"), number__gt=OuterRef("number"))

@@ -38,12 +38,16 @@ _NEXT = {
 class MinutesToWrite(Secretariats):
     """Meetings that are over and whose minutes are not out; those of a closed session are done once settled."""
 
-    code, title, order = "minutes", "会議要録", 52
+    code = "minutes"
+    title = "会議要録"
+    order = 52
     verb = "会議要録を作成する"
     button = "作成"
-    actions, counted_in = ("begin_minutes",), "meeting_list"
+    actions = ("begin_minutes",)
+    counted_in = "meeting_list"
     due = "held_on"
-    related, page = ["body", "minutes"], "meeting_minutes"
+    related = ["body", "minutes"]
+    page = "meeting_minutes"
 
     def rows(self) -> QuerySet:
         unsettled = Q(minutes=None) | Q(minutes__status=MinutesStatus.DRAFT)
@@ -93,10 +97,17 @@ class MinutesToReview(MinutesToWrite):
 class MinutesToCorrect(TaskSource):
     """Published minutes whose meeting or attendance was edited afterwards, and now gives other headings."""
 
-    code, title, order = "minutes_to_correct", "会議の記録と異なる会議要録", 50
-    verb, button, assumed_days = "公開した会議要録を訂正する", "訂正", 7
-    actions, counted_in, form = ("correct_minutes",), "meeting_list", "correct_minutes"
-    is_computed, detail = True, "公開した後に、日時、場所または出席者が変わりました。"
+    code = "minutes_to_correct"
+    title = "会議の記録と異なる会議要録"
+    order = 50
+    verb = "公開した会議要録を訂正する"
+    button = "訂正"
+    assumed_days = 7
+    actions = ("correct_minutes",)
+    counted_in = "meeting_list"
+    form = "correct_minutes"
+    is_computed = True
+    detail = "公開した後に、日時、場所または出席者が変わりました。"
     case_field = "meeting"
 
     def rows(self) -> QuerySet:

@@ -24,7 +24,7 @@ from web.tasks.sources import MONTH
 
 @dataclass(frozen=True)
 class DueContracts:
-    """Those of one department, the earliest first, and the batch in which it marks them."""
+    """It holds one department's contracts, the earliest first, and the batch in which they are marked."""
 
     department: Department
     contracts: list[yearly_contracts.Contract]
@@ -49,11 +49,17 @@ def _not_with_the_head(due: DueContracts) -> DueContracts:
 class ContractsToRenew(TaskSource):
     """One task for each department, however many contracts it has."""
 
-    code, title, order = "renewals", "期間が満了する契約", 149
-    verb, button = "契約の更新を入力する", "入力"
-    actions, counted_in = ("renew_contracts",), "outsourcing_list"
-    name, due = "年度更新（{row.department.name}）", "last_day"
-    is_computed, calendar = True, Calendar("renewals", "契約の年度更新", 139)
+    code = "renewals"
+    title = "期間が満了する契約"
+    order = 149
+    verb = "契約の更新を入力する"
+    button = "入力"
+    actions = ("renew_contracts",)
+    counted_in = "outsourcing_list"
+    name = "年度更新（{row.department.name}）"
+    due = "last_day"
+    is_computed = True
+    calendar = Calendar("renewals", "契約の年度更新", 139)
 
     def rows(self) -> QuerySet:
         return yearly_contracts.candidates(self.day)
@@ -65,7 +71,10 @@ class ContractsToRenew(TaskSource):
             if (owner := contract.record.owner) not in heirs:
                 heirs[owner] = heir_for(self.user, owner, self.day)
             found.setdefault(heirs[owner], []).append(contract)
-        items = [DueContracts(one, its, yearly_contracts.open_batch(one, self.day)) for one, its in found.items()]
+        items = [
+            DueContracts(department, contracts, yearly_contracts.open_batch(department, self.day))
+            for department, contracts in found.items()
+        ]
         return [item for item in map(_not_with_the_head, items) if item.contracts]
 
     def task(self, row: DueContracts) -> Task:
@@ -85,30 +94,42 @@ class ContractsToRenew(TaskSource):
 
 @register
 class EmptyRenewals(TaskSource):
-    """Its contracts have since been changed or ended in another way, so `ContractsToRenew` no longer leads to it."""
+    """The batch's contracts were changed or ended in another way, so `ContractsToRenew` no longer leads to it."""
 
-    code, title, order = "empty_renewals", "対象の契約がない年度更新", 149
+    code = "empty_renewals"
+    title = "対象の契約がない年度更新"
+    order = 149
     priority = Priority.HOUSEKEEPING
-    verb, button, form = "年度更新を取り下げる", "取下げ", "withdraw_renewal"
-    actions, counted_in = ("withdraw_renewal",), "outsourcing_list"
-    detail, related = "更新する契約が残っていません。", ["department__parent"]
-    is_computed, announces_arrival = True, False
+    verb = "年度更新を取り下げる"
+    button = "取下げ"
+    form = "withdraw_renewal"
+    actions = ("withdraw_renewal",)
+    counted_in = "outsourcing_list"
+    detail = "更新する契約が残っていません。"
+    related = ["department__parent"]
+    is_computed = True
+    announces_arrival = False
     queryset = models.RenewalBatch.objects.filter(status=BatchStatus.DRAFT)
     arose = last_written(models.RenewalBatch)
 
     def read(self, rows: QuerySet) -> list[models.RenewalBatch]:
-        return [one for one in super().read(rows) if not yearly_contracts.contracts_of(one.department, self.day)]
+        return [batch for batch in super().read(rows) if not yearly_contracts.contracts_of(batch.department, self.day)]
 
 
 @register
 class RenewalsToApprove(TaskSource):
-    code, title, order = "renewals_to_approve", "承認待ちの年度更新", 64
+    code = "renewals_to_approve"
+    title = "承認待ちの年度更新"
+    order = 64
     priority = Priority.REVIEW
     verb = "年度更新を承認する"
     button = "承認"
     assumed_days = 3
-    actions, counted_in = ("approve_renewal",), "outsourcing_list"
-    detail, related, can_return = "{row.department.full_name}", ["department__parent"], True
+    actions = ("approve_renewal",)
+    counted_in = "outsourcing_list"
+    detail = "{row.department.full_name}"
+    related = ["department__parent"]
+    can_return = True
     queryset = models.RenewalBatch.objects.filter(status=BatchStatus.AWAITING_HEAD)
 
 
@@ -122,11 +143,15 @@ class Inspections(TaskSource):
     verb = "委託先を検査する"
     button = "検査を記録"
     actions = ("add_supervision",)
-    counted_in, list_url = "inspection_list", reverse_lazy("inspection_list")
-    name, detail, calendar_name = "{row.title}", "{row.department}　{row.partner}", "実地検査：{name}（{row.partner}）"
+    counted_in = "inspection_list"
+    list_url = reverse_lazy("inspection_list")
+    name = "{row.title}"
+    detail = "{row.department}　{row.partner}"
+    calendar_name = "実地検査：{name}（{row.partner}）"
     due = "due_on"
     calendar = Calendar("inspections", "委託先の実地検査", 130)
-    is_computed, memo = True, code
+    is_computed = True
+    memo = code
     kept_with = code  # only a write to an outsourcing renews it
     queryset = models.OutsourcingVersion.objects.all()
 

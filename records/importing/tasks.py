@@ -15,12 +15,17 @@ from web.tasks import Priority, register
 class IncompleteRecords(Proposals):
     """The office may complete any migrated record, but none waits for it."""
 
-    code, title, order = "incomplete_records", "未記入の項目がある記録票（移行）", 130
+    code = "incomplete_records"
+    title = "未記入の項目がある記録票（移行）"
+    order = 130
     priority = Priority.HOUSEKEEPING
-    verb, button = "未記入の項目を入力する", "追加入力"
-    actions, roles = ("complete_record",), [Role.CLERK, Role.HEAD]
+    verb = "未記入の項目を入力する"
+    button = "追加入力"
+    actions = ("complete_record",)
+    roles = [Role.CLERK, Role.HEAD]
     list_url = reverse_lazy("incomplete_record_list")
-    due, assumed_days = "", 365
+    due = ""
+    assumed_days = 365
 
     def probe(self) -> QuerySet:
         return Proposal.objects.filter(status=Status.MIGRATED)

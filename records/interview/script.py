@@ -64,7 +64,7 @@ class Question(interview.Question):
     def sentences(self, answer: Sequence[str]) -> list[str]:
         """What an answer writes. That of その他 is the clerk's own sentence, or their words behind the label."""
         written = (localize(self.choices[one].sentence) for one in answer if one in self.choices)
-        return [one for one in (*written, self.own_line(answer)) if one]
+        return [line for line in (*written, self.own_line(answer)) if line]
 
     def own_line(self, answer: Iterable[str]) -> str:
         """Among other questions' sentences, 「退園の1年後」 alone says nothing. 契約方法 has a field to itself."""

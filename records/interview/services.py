@@ -197,7 +197,8 @@ def _save(
         if (name := question.target(record)) and answer != question.answer(record):
             text = str(values.get(name, getattr(record, name)))
             takes_lines = isinstance(record._meta.get_field(name), TextField)
-            old, new = question.written_on(record), question.sentences(answer)
+            old = question.written_on(record)
+            new = question.sentences(answer)
             values[name] = _rewritten(text, old, new) if takes_lines or not new else "、".join(new)
     given = stored.read(record.answers) | {question.key: answer for question, answer in answers.items()}
     given = {key: answer for key, answer in given.items() if answer}

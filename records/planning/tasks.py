@@ -15,9 +15,15 @@ from web.tasks.sources import RETURNED_FIRST
 
 @register
 class UnregisteredProposals(Proposals):
-    code, title, order = "unregistered", "業務登録が必要な案件", 67
-    verb, button, form = "業務を登録する", "起案", "start_registration"
-    actions, roles, ordering = ("start_registration",), [Role.CLERK], RETURNED_FIRST
+    code = "unregistered"
+    title = "業務登録が必要な案件"
+    order = 67
+    verb = "業務を登録する"
+    button = "起案"
+    form = "start_registration"
+    actions = ("start_registration",)
+    roles = [Role.CLERK]
+    ordering = RETURNED_FIRST
 
     def rows(self) -> QuerySet:
         return Proposal.objects.filter(awaits_department(self.day), ~awaits_office(self.day))
@@ -32,12 +38,15 @@ class UnregisteredProposals(Proposals):
 class SheetsToLink(Proposals):
     """A sheet that has taken effect gets its 業務登録番号 only by the office's 正誤."""
 
-    code, title, order = "sheets_to_link", "業務登録番号のない記録票", 68
+    code = "sheets_to_link"
+    title = "業務登録番号のない記録票"
+    order = 68
     priority = Priority.HOUSEKEEPING
     verb = "記録票を業務登録に関連付ける"
     button = "関連付け"
     assumed_days = 14
-    actions, roles = ("link_activity",), [Role.OFFICE]
+    actions = ("link_activity",)
+    roles = [Role.OFFICE]
 
     def rows(self) -> QuerySet:
         return Proposal.objects.filter(awaits_office(self.day))
@@ -45,10 +54,15 @@ class SheetsToLink(Proposals):
 
 @register
 class ActivitiesToNumber(Activities):
-    code, title, order = "activities_to_number", "業務登録番号のない業務", 69
+    code = "activities_to_number"
+    title = "業務登録番号のない業務"
+    order = 69
     priority = Priority.HOUSEKEEPING
-    verb, button, form = "業務登録番号を付ける", "入力", "number_activity"
-    actions, memo = ("number_activity",), code
+    verb = "業務登録番号を付ける"
+    button = "入力"
+    form = "number_activity"
+    actions = ("number_activity",)
+    memo = code
 
     def rows(self) -> QuerySet:
         return unnumbered_activities(self.day)

@@ -46,26 +46,34 @@ def proposals_in(status: Status) -> "StrOrPromise":
 
 
 class Proposals(TaskSource):
-    """Those in a state in which the action can be taken, with their 提出日."""
+    """A subclass lists the proposals on which its action can be taken, with their 提出日."""
 
     counted_in: str | None = "proposal_list"
-    detail, related = "{row.owner.full_name}", ["department__parent", "transferred_to__parent"]
-    due, counts_down = "form_date", False
+    detail = "{row.owner.full_name}"
+    related = ["department__parent", "transferred_to__parent"]
+    due = "form_date"
+    counts_down = False
     queryset: QuerySet = Proposal.objects.all()
     kept_with = "records"  # so that a proposal's step does not renew the council's other tasks
 
 
 @register
 class ProvisionsToConfirm(TaskSource):
-    code, title, order = "confirmations", "提供課としての確認", 60
+    code = "confirmations"
+    title = "提供課としての確認"
+    order = 60
     priority = Priority.REVIEW
     verb = "情報の提供を確認する"
     button = "提供を確認"
     form = "confirm_provision"
     assumed_days = 7
-    actions, counted_in = ("confirm_provision",), "proposal_list"
-    due, counts_down = "proposal__form_date", False
-    name, page, case_field = "{row.proposal.title}", "view_proposal", "proposal"
+    actions = ("confirm_provision",)
+    counted_in = "proposal_list"
+    due = "proposal__form_date"
+    counts_down = False
+    name = "{row.proposal.title}"
+    page = "view_proposal"
+    case_field = "proposal"
     detail = "{row.providing_department_name} → {row.department_name}　{row.activity_name}"
     related = ["proposal__department__parent"]
     can_return = True
@@ -80,12 +88,20 @@ class ProvisionsToConfirm(TaskSource):
 
 @register
 class InquiriesToAnswer(TaskSource):
-    code, title, order = "inquiries", "照会への回答待ち", 61
+    code = "inquiries"
+    title = "照会への回答待ち"
+    order = 61
     priority = Priority.PROMPT
-    verb, button, form, assumed_days = "照会に回答する", "回答", "answer_inquiry", 7
-    actions, counted_in = ("answer_inquiry",), "proposal_list"
-    name, counts_down = "{row.proposal.title}", False
-    related, can_return = ["proposal__department__parent"], True
+    verb = "照会に回答する"
+    button = "回答"
+    form = "answer_inquiry"
+    assumed_days = 7
+    actions = ("answer_inquiry",)
+    counted_in = "proposal_list"
+    name = "{row.proposal.title}"
+    counts_down = False
+    related = ["proposal__department__parent"]
+    can_return = True
     queryset = Inquiry.objects.exclude(proposal__status=Status.WITHDRAWN)
     case_field = "proposal"
 
@@ -103,10 +119,14 @@ class InquiriesToAnswer(TaskSource):
 
 @register
 class RequestedPapers(Proposals):
-    code, title, order = "requested_papers", "資料の提出を依頼されている案件", 62
-    verb, button = "資料を提出する", "提出"
+    code = "requested_papers"
+    title = "資料の提出を依頼されている案件"
+    order = 62
+    verb = "資料を提出する"
+    button = "提出"
     actions = ("submit_papers",)
-    due, counts_down = "paper_due_on", True
+    due = "paper_due_on"
+    counts_down = True
     calendar = Calendar("papers", "資料の提出依頼", 50, actions=("supplement_paper",))
     queryset = Proposal.objects.exclude(paper_due_on=None)
 
@@ -116,39 +136,56 @@ class RequestedPapers(Proposals):
 
 @register
 class ProposalsToApprove(Proposals):
-    code, title, order = "to_approve", "承認待ちの案件", 63
+    code = "to_approve"
+    title = "承認待ちの案件"
+    order = 63
     priority = Priority.REVIEW
     verb = "案件を承認する"
     button = "承認"
     form = "approve_proposal"
     assumed_days = 3
-    actions, list_url = ("approve_proposal",), proposals_in(Status.AWAITING_HEAD)
+    actions = ("approve_proposal",)
+    list_url = proposals_in(Status.AWAITING_HEAD)
     queryset = Proposal.objects.filter(status=Status.AWAITING_HEAD)
-    ordering, can_return = ["pk"], True
+    ordering = ["pk"]
+    can_return = True
 
 
 @register
 class ScheduledProposals(Proposals):
-    code, title, order = "scheduled", "付議済みの案件", 65
-    actions, roles = ("decide_proposal",), [Role.OFFICE]
-    counted_in, list_url = None, proposals_in(Status.SCHEDULED)
+    code = "scheduled"
+    title = "付議済みの案件"
+    order = 65
+    actions = ("decide_proposal",)
+    roles = [Role.OFFICE]
+    counted_in = None
+    list_url = proposals_in(Status.SCHEDULED)
     queryset = Proposal.objects.filter(status=Status.SCHEDULED)
 
 
 @register
 class AcceptedProposals(Proposals):
-    code, title, order = "to_decide", "審議会の決定・報告待ちの案件", 70
-    actions, roles = ("decide_proposal",), [Role.OFFICE]
-    counted_in, list_url = None, proposals_in(Status.ACCEPTED)
+    code = "to_decide"
+    title = "審議会の決定・報告待ちの案件"
+    order = 70
+    actions = ("decide_proposal",)
+    roles = [Role.OFFICE]
+    counted_in = None
+    list_url = proposals_in(Status.ACCEPTED)
     queryset = Proposal.objects.filter(status=Status.ACCEPTED)
 
 
 @register
 class ProposalDrafts(Proposals, Drafts):
-    code, title, order = "drafts", "作成中の案件", 71
+    code = "drafts"
+    title = "作成中の案件"
+    order = 71
     # A week, so that a filing that was just broken off stands in the home's first screen, and before its 提出期限.
-    verb, button, assumed_days = "案件を作成して提出する", "再開", 7
-    actions, list_url = ("request_approval",), proposals_in(Status.DRAFT)
+    verb = "案件を作成して提出する"
+    button = "再開"
+    assumed_days = 7
+    actions = ("request_approval",)
+    list_url = proposals_in(Status.DRAFT)
     form = "resume_proposal"
 
     def read(self, rows: QuerySet) -> QuerySet:
@@ -175,7 +212,10 @@ class ProposalDrafts(Proposals, Drafts):
 class OwnDrafts(ProposalDrafts):
     """A head's own: the clerks' drafts do not wait for the head, unless no clerk is left to hand them in."""
 
-    code, order, actions, list_url = "own_drafts", 72, ("submit_proposal",), ""
+    code = "own_drafts"
+    order = 72
+    actions = ("submit_proposal",)
+    list_url = ""
 
     def own_rows(self) -> QuerySet:
         is_left = Proposal.owned_by(unstaffed([Role.CLERK], self.day))

@@ -25,15 +25,18 @@ class Endings(TaskSource):
 
     kind: RecordKind
     probe_days: int
-    code, order = "ending", 150
-    verb, button = "事業の継続を回答する", "回答"
+    code = "ending"
+    order = 150
+    verb = "事業の継続を回答する"
+    button = "回答"
     actions: tuple[str, ...] = ("answer_ending", "correct_record")
     roles: Collection[str] = [Role.CLERK]
     except_roles: Collection[str] = [Role.OFFICE]
     name = "{row.shown_title}"
     calendar: Calendar | None = Calendar("endings", "期間が満了する記録票", 140, actions)
     has_later_dates = True
-    related, ordering = ["proposal__department__parent", "transferred_to__parent"], ["valid_to", "pk"]
+    related = ["proposal__department__parent", "transferred_to__parent"]
+    ordering = ["valid_to", "pk"]
 
     @property
     def title(self) -> str:  # type: ignore[override]
@@ -77,7 +80,8 @@ class Endings(TaskSource):
 
     def task(self, row: RecordVersion) -> Task:
         asks = rules.may(self.user, "answer_ending")
-        question, department = "事業は継続しますか　" if asks else "", row.owner.full_name
+        question = "事業は継続しますか　" if asks else ""
+        department = row.owner.full_name
         about = f"{self.kind.short}　{getattr(row, 'partner_name', '')}".strip()
         detail = f"{about}　{format_date(cast(date, row.last_day))}まで　{question}{department}"
         step_url = reverse("answer_ending", args=[self.kind, row.pk]) if asks else ""
@@ -108,7 +112,10 @@ class EndingsToAsk(Endings):
 class WatchedEndings(Endings):
     """The office sees those of all departments, and only watches them."""
 
-    code, roles, except_roles, counted_in = "watched_ending", [Role.OFFICE], [], None
+    code = "watched_ending"
+    roles = [Role.OFFICE]
+    except_roles = []
+    counted_in = None
     calendar = None
 
 

@@ -22,14 +22,22 @@ class _Counts(TypedDict):
 
 @register
 class SheetsToAnswer(TaskSource):
-    code, title, order = "surveys", "回答待ちの状況調査", 95
-    verb, button, form = "状況調査に回答する", "入力", "answer_survey"
+    code = "surveys"
+    title = "回答待ちの状況調査"
+    order = 95
+    verb = "状況調査に回答する"
+    button = "入力"
+    form = "answer_survey"
     actions = ("answer_survey",)
-    counted_in, list_url = "survey_sheet_list", reverse_lazy("survey_sheet_list")
-    name, calendar_name = "{row.survey.year_label}の状況調査", "{name}の回答"
+    counted_in = "survey_sheet_list"
+    list_url = reverse_lazy("survey_sheet_list")
+    name = "{row.survey.year_label}の状況調査"
+    calendar_name = "{name}の回答"
     detail = "{row.department.full_name}　{row.asked}件中{row.answered}件入力済み"
     due = "survey__due_on"
-    calendar, related, can_return = _SURVEYS, ["survey", "department__parent"], True
+    calendar = _SURVEYS
+    related = ["survey", "department__parent"]
+    can_return = True
     queryset = SurveySheet.objects.filter(status=SheetStatus.DRAFT)
 
     def read(self, rows: QuerySet) -> QuerySet:
@@ -40,12 +48,19 @@ class SheetsToAnswer(TaskSource):
 
 @register
 class SurveysUnderWay(TaskSource):
-    code, title, order = "surveys_under_way", "実施中の状況調査", 96
-    late_verb, late_button, form = "状況調査の回答を督促する", "督促", "remind_survey"
+    code = "surveys_under_way"
+    title = "実施中の状況調査"
+    order = 96
+    late_verb = "状況調査の回答を督促する"
+    late_button = "督促"
+    form = "remind_survey"
     actions = ("close_survey",)
-    counted_in, list_url = None, reverse_lazy("survey_list")
-    detail, calendar_name = "提出 {row.submitted}／{row.asked}課", "{name}の締切り"
-    due, calendar = "due_on", _SURVEYS
+    counted_in = None
+    list_url = reverse_lazy("survey_list")
+    detail = "提出 {row.submitted}／{row.asked}課"
+    calendar_name = "{name}の締切り"
+    due = "due_on"
+    calendar = _SURVEYS
     queryset = Survey.objects.filter(status=SurveyStatus.OPEN)
 
     def read(self, rows: QuerySet) -> QuerySet:

@@ -108,7 +108,7 @@ def of_user(user: User, day: date, trail: dict[int, Any] | None = None) -> list[
         rows = rule.model.objects.filter(pk__in=list(sifted)).annotate(entered_at=first_written(rule.model))
         suspects = _read_whole(rule, rows, day, user)
         misfits = rule.sifted_misfits(suspects, day, sifted) if suspects else []
-        return [one for one in misfits if one.since is not None and one.is_visible]
+        return [misfit for misfit in misfits if misfit.since is not None and misfit.is_visible]
 
     whose = day, permissions.reach(user), municipality.last_read()
     found = []

@@ -73,11 +73,12 @@ class Relation(Rule):
         return self._misfits(self.shape.breaches(rows, Reading(day)))
 
     def _misfits(self, breaches: Iterable[Breach]) -> Iterator[Misfit]:
-        for one in breaches:
-            misfit = Misfit(self, one.row, one.words, one.fact, one.since, cause=one.cause, for_office=one.is_early)
-            if one.is_early:
+        for breach in breaches:
+            misfit = Misfit(self, breach.row, breach.words, breach.fact, breach.since, cause=breach.cause)
+            misfit.for_office = breach.is_early
+            if breach.is_early:
                 misfit.words += localize("どちらの日付を改めるかを、所管課と情報公開課で決めてください。")
-            self.settle(misfit, one)
+            self.settle(misfit, breach)
             yield misfit
 
     def foreseen(self, reading: Reading) -> list[Breach]:

@@ -101,7 +101,9 @@ def _unregistered_items(record: RecordVersion, versions: list[ActivityVersion]) 
     """Only a warning, since an item may be registered under another name."""
     newest = max(versions, key=lambda version: (version.valid_from, version.pk))
     known = _squeezed(newest.items)
-    for name in ("items", "provided_items", "received_items") if known else ():
+    if not known:
+        return
+    for name in ("items", "provided_items", "received_items"):
         atoms = [atom for item in read_items(getattr(record, name, "")).all for atom in item.parts]
         if lacking := [atom for atom in atoms if atom not in known]:
             advice = "別の名称で登録済みでなければ、業務登録も変更してください。"

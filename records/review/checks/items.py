@@ -38,7 +38,7 @@ class Item:
 
     @property
     def parts(self) -> list[str]:
-        """Its atoms in the order of its text."""
+        """Return its atoms in the order of its text."""
         return sorted(self.atoms, key=_folded(self.text).find)
 
     @property

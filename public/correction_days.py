@@ -13,7 +13,7 @@ def of(incidents: QuerySet[Incident]) -> list[tuple[date, int]]:
     versions = Incident.history.filter(id__in=incidents.exclude(corrected_on=None).values("pk"))
     days = set(versions.exclude(corrected_on=None).order_by().values_list("corrected_on", "id").distinct())
     corrections = StatementSection.objects.filter(key="replaces", is_removed=False).values("statement")
-    posted = Statement.objects.filter(posting__isnull=False, pk__in=corrections).with_dispatch()
+    posted: QuerySet = Statement.objects.filter(posting__isnull=False, pk__in=corrections).with_dispatch()
     keys = incidents.values("pk")
     own = posted.filter(incident__in=keys).order_by().values_list("sending_day", "incident")
     joint = posted.filter(joint__incident__in=keys).order_by().values_list("sending_day", "joint__incident")

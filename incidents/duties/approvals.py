@@ -3,6 +3,8 @@
 from collections import defaultdict
 from collections.abc import Collection
 
+from django.db.models import QuerySet
+
 from dispatches.models import Approval
 from incidents.models import Incident, Statement, StatementStatus
 from web.tasks import TaskSource
@@ -18,7 +20,7 @@ def awaited_approvals(source: TaskSource, case: Incident, kinds: Collection[str]
 
 
 def _papers_to_approve() -> dict[tuple[int, str, str], list[str]]:
-    drafts = Statement.objects.filter(status=StatementStatus.DRAFT).with_dispatch()
+    drafts: QuerySet = Statement.objects.filter(status=StatementStatus.DRAFT).with_dispatch()
     requested = drafts.filter(dispatch_stage=Approval.REQUESTED)
     found: dict[tuple[int, str, str], list[str]] = defaultdict(list)
     for incident, kind, law, dispatch in requested.values_list("incident", "kind", "law", "dispatch_pk"):

@@ -8,6 +8,7 @@ from django.contrib import messages
 from django.contrib.sessions.backends.base import SessionBase
 from django.core.exceptions import ValidationError
 from django.db import transaction
+from django.db.models import Model
 from django.forms import BaseForm
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import render
@@ -151,9 +152,9 @@ class ReviewView(ServiceFormView):
         context = self.get_context_data(stale_page=self.stale)
         return render(request, self.get_template_names()[0], context, status=409 if self.stale else 422)
 
-    def _is_own_comment(self, entry: Any) -> bool:
+    def _is_own_comment(self, entry: Model) -> bool:
         """The page that "back" brings is older than the comment that the user has just saved."""
-        return bool(getattr(entry, "written_by_id", None) == entry.history_user_id == self.user.pk)
+        return bool(getattr(entry, "written_by_id", None) == vars(entry)["history_user_id"] == self.user.pk)
 
     def _keep_typed(self) -> None:
         sent = self.get_form_class()(**super().get_form_kwargs())

@@ -35,7 +35,7 @@ _OFTEN = (
 )
 _NO_ROUTE = ("items", "current", "attachments")
 _BOUNDARY = r"責任分界|分界点|責任の(?:所在|範囲|分岐)"
-_PERSONS = r"\d[\d,]{0,14}(?:千|万|億)?\s{0,3}(?:件|人|名|世帯|通)"
+_PERSONS = r"\d[\d,]{0,14}(?:千|万|億)?\s{0,3}(?:件|人|名|世帯|通)"  # not 組, which counts those asked
 _STAFF = r"従事者|職員|人員|要員|スタッフ"  # a number of these is not that of the persons concerned
 _RESTRICTED = r"(?:閲覧|参照|取扱|取り扱|アクセス)[^。\n]{0,40}(?:限定|限[るり]|制限)|(?:のみ|だけ)が"
 

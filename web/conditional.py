@@ -88,8 +88,8 @@ class ConditionalForm(CaseForm):
         names = {field.name, *(question.name for question in questions)}
         if questions and not names.isdisjoint(self.changed_data):
             self.errors.pop(field.name, None)
-            words = f"「{questions[0].label}」で選択した内容には使わない欄です。空欄にするか、選択を見直してください。"
-            self.add_error(field.name, words)
+            cause = f"「{field.label}」は、「{questions[0].label}」で選択した内容には使わない欄です。"
+            self.add_error(field.name, f"{cause}空欄にするか、選択を見直してください。")
 
     def _marker(self, key: str) -> str:
         return self.add_prefix(f"{key}-group")

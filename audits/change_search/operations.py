@@ -22,7 +22,7 @@ _PROPOSAL = Proposal._meta.label_lower
 _CONTRACT = OutsourcingVersion._meta.label_lower
 _SHEETS = {kind.model._meta.label_lower: kind.label for kind in KINDS.values()}
 _VERSIONS = {*_SHEETS, ActivityVersion._meta.label_lower, PersonalFileVersion._meta.label_lower}
-_APPROVAL_STEPS = ("submit_dispatch", "approve_dispatch")
+_LEADING_STEPS = ("submit_dispatch", "approve_dispatch", "execute_disclosure")
 _SHOWN = 2
 _RETURN_REASON = "差戻しの理由"
 _STRUCK_OUT = ("取消し", "はい")
@@ -113,9 +113,9 @@ class Operation:
 
     @property
     def act(self) -> IndexedChange:
-        """The row whose action names it. A 決裁依頼 or a 決裁 also writes what it is about."""
+        """The row whose action names it. A 決裁 also writes what it is about, and an 実施 may close its request."""
         rows = (row for record in self._records for row in record.rows)
-        return next((row for row in rows if row.action in _APPROVAL_STEPS), self.lead)
+        return next((row for row in rows if row.action in _LEADING_STEPS), self.lead)
 
     def prefer(self, words: Sequence[str]) -> None:
         """Show first the changes with one of the words, unless it is by its title that the word found it."""

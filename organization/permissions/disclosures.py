@@ -91,6 +91,7 @@ DISCLOSURES |= {
         "所管課への照会の取消し", _SEARCH, needs_reason=True, reverse="refer_request", caution=finals.REMOVED
     ),
     "edit_documents": Rule("対象文書の編集", _SEARCH, only=EDITS),
+    "draft_decision": Rule("決定案の保存", _office(OPEN), only=EDITS),
     "decide_request": Rule("開示等請求の決定", _office(OPEN), reverse="remove_outcome"),
     "withdraw_request": Rule("開示等請求の取下げ", _office(OPEN), reverse="remove_outcome"),
     "notify_outcome": Rule("決定の通知", _RUNNING, only=EDITS),

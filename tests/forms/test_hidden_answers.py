@@ -116,6 +116,7 @@ def test_the_reason_of_a_saved_refusal_does_not_pass_to_a_disclosure(desk):
     reason = "記録の全体が手法に関わるため。"
     refusal = {"kind": "refused", "phrase": desk.phrase.pk, "reason": reason}
     assert press(desk.clerk, desk.case, **refusal).status_code == 303
+    assert desk.case.outcomes.get().history.get().action_label == "決定案の保存"
     response = press(desk.clerk, desk.case, **SUBMIT | BLANKS | {"kind": "full"})
     assert (response.status_code, UNASKED in response.text, reason in response.text) == (422, True, True)
     assert press(desk.clerk, desk.case, **SUBMIT | BLANKS | {"kind": "full", "reason": ""}).status_code == 303

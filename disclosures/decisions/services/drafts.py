@@ -52,7 +52,7 @@ def draft_decision(case: DisclosureRequest, *, on: date, actor: Actor, **values:
     """Save the request's one draft; `values` as for `compose_decision`. Raises as `decide_request`."""
     case = locked(case, actor, _ACTION)
     draft = compose_decision(case, on=on, **values)  # type: ignore[arg-type]
-    return draft.store_as(actor, action=_ACTION, reason="決定案の保存")
+    return draft.store_as(actor, action="draft_decision")
 
 
 def why_undecidable(draft: Outcome, on: date) -> str:

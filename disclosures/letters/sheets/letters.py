@@ -117,7 +117,7 @@ def _open_unopened(rows: Sequence[Letter], today: date) -> None:
     """For the command: nobody has opened them yet."""
     for letter in rows:
         if not hasattr(letter, "opened_words"):
-            letter.opened_words = open_letter(letter, purpose="印刷", actor=SYSTEM)
+            letter.opened_words = open_letter(letter, purpose="PDFの作成", actor=SYSTEM)
 
 
 def register_letters() -> None:

@@ -82,6 +82,12 @@ def test_a_proposal_takes_the_subject_unless_a_person_titled_it_otherwise(client
     assert Proposal.objects.get().title == "見本の件名"
 
 
+def test_a_title_that_was_typed_at_the_start_stays_when_the_contract_gets_its_own(client):
+    record = start(client, "outsourcing", "linkage", title="アプリの導入について").context["asked"].record
+    made.edited(record, subject="アプリ運用保守委託")
+    assert Proposal.objects.get().title == "アプリの導入について"
+
+
 def test_so_does_a_change():
     record = made.the_record(made.decided(OUTSOURCING))
     proposal = made.change_of(record)

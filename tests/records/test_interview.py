@@ -88,7 +88,7 @@ def answer_all(client, page, seen=None, **given):
     return page, keys
 
 
-def start(client, *kinds, makes_file="no"):
+def start(client, *kinds, makes_file="no", **typed):
     department = section("収納課")
     clerk_of(client, department)
     own = registered_activity(
@@ -97,6 +97,7 @@ def start(client, *kinds, makes_file="no"):
     other = registered_activity(department=section("税務課"), name="課税に関する業務", number_as_printed="0902-01")
     url = reverse("find_procedures", query={"started": uuid.uuid4(), "kind": kinds})
     data = {"activity": own.pk, "providing_activity": other.pk, "purpose": "案内のため。", "makes_file": makes_file}
+    data |= typed
     client.post(url, data)
     return client.get(client.post(url, data)["Location"])  # as after the browser's Back
 

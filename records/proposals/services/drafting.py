@@ -21,7 +21,7 @@ from records.models import Proposal, RecordVersion
 from records.planning.services.activity_transfers import follow_link
 from records.proposals.services.errors import EndHasNoSheet
 from records.proposals.services.locks import lock_proposal, locked_record
-from records.proposals.services.titles import follow_sheets, title_of_contract
+from records.proposals.services.titles import follow_sheets, title_of_contract, was_typed_at_start
 from records.register.running_periods import follow_period
 from records.sheets import sharing
 from records.sheets.contract_titles import contract_title
@@ -240,6 +240,8 @@ def _follow_subject(record: RecordVersion, old: str, new: str, actor: Actor) -> 
     is_named_alike = old[:room] + suffix in (proposal.title, contract_title(proposal.title))
     records = proposal.records()
     is_named_alike = is_named_alike or proposal.title == title_of_contract(old, records)
+    if not record.is_change and was_typed_at_start(proposal):
+        return
     if is_named_alike and all(sibling.position > record.position for sibling in siblings_of(record)):
         title = title_of_contract(new, records)[:room] + suffix
         record.proposal = proposal.store_as(actor, action="edit_proposal", title=title, lock=proposal.lock + 1)

@@ -4,6 +4,7 @@ from collections.abc import Sequence
 
 from history.writing import Actor
 from records.models import OutsourcingVersion, Proposal, RecordVersion
+from records.sheets.contract_titles import is_suggested
 from records.sheets.kinds import OUTSOURCING, kind_of
 
 _LONGEST = 200
@@ -23,6 +24,11 @@ def follow_sheets(
     title = _offered_title(after)
     if title and title != proposal.title and proposal.title == _offered_title(before):
         proposal.store_as(actor, action="edit_proposal", title=title, lock=proposal.lock + 1)
+
+
+def was_typed_at_start(proposal: Proposal) -> bool:
+    """Such a title is also its contract's first 件名, but it does not follow that."""
+    return not is_suggested(proposal.title) and not proposal.history.exclude(title=proposal.title).exists()
 
 
 def _offered_title(records: Sequence[RecordVersion]) -> str:

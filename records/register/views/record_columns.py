@@ -34,6 +34,8 @@ _NAMED = 40  # characters of 委託内容 that stand for a missing 件名
 def _council(record: Any) -> str:
     number = record.consultation_number
     parts = [wareki_dense(record.council_date), number and f"諮問第{number}号", record.is_migrated and "（移行）"]
+    if record.reported_on and not record.council_date:
+        parts.insert(0, f"{wareki_dense(record.reported_on)} 報告")
     return " ".join(filter(None, parts))
 
 
@@ -175,7 +177,16 @@ _ALL = ["activity__number", "activity_name", "department_name", "status", "valid
 _GROUNDS = ["criterion_type", "grounds", "applied_on"]
 _DATED = [*_ALL, "continues_from", "period_from", "period_to", "period_began", "change_kind", "route", "replaces"]
 FIELDS = {
-    LINKAGE.code: [*_ALL, "partner_name", "linked_on", "changed_on", "replaces", "council_date", "consultation_number"],
+    LINKAGE.code: [
+        *_ALL,
+        "partner_name",
+        "linked_on",
+        "changed_on",
+        "replaces",
+        "council_date",
+        "consultation_number",
+        "reported_on",
+    ],
     OUT_OF_PURPOSE.code: [*_DATED, "providing_activity_name", "providing_department_name", *_GROUNDS],
     OUTSOURCING.code: [*_DATED, "subject", "work", "partner_name", "continuing_clause", "consultation_number"],
     PROVISION.code: [*_DATED, "partner_name", "continuing_clause", *_GROUNDS],

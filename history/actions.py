@@ -35,8 +35,8 @@ class Untyped(str):
 
 _ACTIONS: dict[str, Action] = {}
 _ACCESSORIES = {
-    "carry_change", "carry_correction", "edit_collecting_forms", "keep_paper", "redraft_section", "refresh_dispatch",
-    "store_file",
+    "add_agenda_block", "carry_change", "carry_correction", "edit_collecting_forms", "keep_paper", "redraft_section",
+    "refresh_dispatch", "store_file",
 }  # fmt: skip
 
 

@@ -18,9 +18,9 @@ from web.forms import LockedForm, StepForm, day_box, text_box
 
 def day_note(letter: CouncilLetter) -> str:
     """Say beforehand that neither a typed date nor the day of the confirmation is printed."""
-    if letter.is_opinion and not letter.upload_id and not letter.confirmed_on:
-        return "答申書の日付は、発出した日になります。"
-    return ""
+    if letter.upload_id:
+        return ""
+    return f"{letter.get_kind_display()}の日付は、発出するときに決まります。"
 
 
 class OrganField(forms.ModelChoiceField):

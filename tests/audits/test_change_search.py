@@ -1,5 +1,6 @@
 """One row of 変更履歴 is one action of one person, in the office's words."""
 
+from collections import defaultdict
 from uuid import uuid4
 
 import pytest
@@ -278,10 +279,12 @@ def test_a_return_shows_its_reason_once(auditor):
         ("edit_council_letter:councilletter issue_council_letter:councilletter", "issue_council_letter"),
         ("edit_council_letter:councilletter submit_dispatch:dispatch", "submit_dispatch"),
         ("decide_request:outcome approve_dispatch:dispatch", "approve_dispatch"),
+        ("settle_minutes:minutes submit_dispatch:dispatch", "settle_minutes"),
+        ("add_agenda_block:agendablock add_agenda_item:agendaitem", "add_agenda_item"),
     ],
 )
 def test_an_operation_is_named_by_its_step_and_not_by_what_the_step_saves_on_its_way(written, pressed):
-    labels = {"councilletter": "councils", "dispatch": "dispatches", "outcome": "disclosures"}
+    labels = defaultdict(lambda: "councils", dispatch="dispatches", outcome="disclosures")
     pairs = [pair.split(":") for pair in written.split()]
     rows = [
         IndexedChange(sequence=number, action=action, register=f"{labels[model]}.{model}", record=1)

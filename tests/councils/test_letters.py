@@ -233,7 +233,7 @@ def test_an_opinion_quotes_the_question_and_hands_its_conditions_on(w):
     press(visitor, press(visitor, page, "条件を要対応事項に登録"), "登録")
     follow_up = w.item.follow_ups.get()
     assert (follow_up.task, follow_up.department.name) == (CONDITIONS, "収納課")
-    assert "答申の条件" in browser(w.clerk).get(follow_up.get_absolute_url()).text
+    assert "答申の条件・意見" in browser(w.clerk).get(follow_up.get_absolute_url()).text
 
 
 def test_an_opinion_leaves_the_public_pages_with_each_of_its_grounds(w):

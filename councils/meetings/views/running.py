@@ -194,6 +194,7 @@ def day_page(request: HttpRequest, meeting: Meeting, *, roster: Roster | None = 
         "is_unrecorded": is_unrecorded,
         "members": len(roll),
         "present": present,
+        "present_note": "" if moment or meeting.is_written else "（開会時）",
         "needed": needed,
         "quorum_words": quorum_words,
         "enough": needed is None or present >= needed,

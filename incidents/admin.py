@@ -61,5 +61,5 @@ class IncidentAdmin(RegisterAdminMixin, ListAdmin):
 
     def get_print_link(self, row: Statement) -> tuple[str, str]:
         """An incident has several."""
-        label = f"{row.get_kind_display()}（{row.get_status_display()}）を印刷"
+        label = f"{row.kind_name}（{row.get_status_display()}）を印刷"
         return label, reverse(self.print_route, args=[row.incident_id, row.pk])

@@ -16,6 +16,7 @@ from incidents.cases.narrowing import TO_FINISH
 from incidents.cases.promises import unknown_items
 from incidents.cases.rechecks import PUBLISHED_TABLES, outdated
 from incidents.cases.step_parts import tab_url
+from incidents.duties.awaited_facts import awaited_by, awaited_words, with_awaited_facts
 from incidents.duties.tasks import TO_ACCEPT, ReportsOwed, acceptance, shared_duties
 from incidents.models import (
     DutyAnswer,
@@ -88,6 +89,7 @@ class OwnIncidents(Incidents):
         events, measures = (one.objects.in_use().filter(incident=OuterRef("pk")) for one in (TimelineEvent, Measure))
         answers = DutyAnswer.objects.filter(incident=OuterRef("pk"))
         rows = rows.annotate(may_be_reportable=~Exists(answers) | Exists(answers.exclude(reply=DutyReply.NO)))
+        rows = with_awaited_facts(rows)
         cases = super().read(rows.annotate(has_events=Exists(events), has_measures=Exists(measures)))
         shared_duties(self, [case for case in cases if case.status == IncidentStatus.REPORTED and case.cause])
         return cases
@@ -97,10 +99,16 @@ class OwnIncidents(Incidents):
         task = replace(super().task(row), concerns_head=row.may_be_reportable)
         if row.status == IncidentStatus.REPORTED and row.cause and looks_plain(row, shared_duties(self, [row])[row]):
             return replace(task, is_awaited=True)
+        if awaited := awaited_words(row):
+            task = replace(task, detail=f"{task.detail}　{awaited}")
         if not row.has_events and row.may_be_reportable:
             target = row.filed_on and row.filed_on + timedelta(days=1)  # the office needs it for the 速報
             url = reverse("edit_timeline", args=[row.pk])
             return replace(task, step_url=url, target=target, priority=Priority.PROMPT)
+        if awaited:
+            url = reverse("send_new_facts", args=[row.pk])
+            task = replace(task, verb="事故の調査の結果を報告する", button="報告", step_url=url)
+            return replace(task, target=awaited_by(row), priority=Priority.PROMPT)
         if not row.has_measures:
             return replace(task, verb="再発防止策を入力する", step_url=reverse("edit_measures", args=[row.pk]))
         return replace(task, is_awaited=True)

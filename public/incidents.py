@@ -24,7 +24,7 @@ from incidents.models import (
 )
 from incidents.publication import corrections, publishing
 from incidents.search import cases_of
-from public import correction_days, releases
+from public import later_days, releases
 from public.entries import Entry, Event, Page, Ref
 from public.fields import INCIDENT_FIELDS, labels
 from public.setting import Setting
@@ -98,19 +98,19 @@ def page(key: UUID, setting: Setting) -> Page | None:
     if incident.status == IncidentStatus.CANCELLED:
         return Page(Ref(KIND, key, ""), KIND, LABEL, None, "この事故の公表は、取り消しました。", None, [])
     (found,) = entries([incident])
-    days = correction_days.of(Incident.objects.filter(pk=incident.pk))
-    corrected = [Event(day, "訂正", found.ref, LABEL) for day, _ in days]
-    return Page(found.ref, KIND, LABEL, found, "", None, [*corrected, _event(incident)])
+    days = later_days.of(Incident.objects.filter(pk=incident.pk))
+    later = [Event(day, what, found.ref, LABEL) for day, _, what in days]
+    return Page(found.ref, KIND, LABEL, found, "", None, [*later, _event(incident)])
 
 
 def newest(setting: Setting, limit: int) -> list[Event]:
-    """The newest publications and corrections; no statement while the register is closed."""
+    """The newest publications, corrections and releases; no statement while the register is closed."""
     if not setting.publishes_incidents:
         return []
     found = publishing.published(Incident.objects.select_related("kind"), setting.today)
-    days = correction_days.of(found)[:limit]
-    corrected = found.in_bulk({key for _, key in days})
-    events = [replace(_event(corrected[key]), day=day, what="訂正") for day, key in days if key in corrected]
+    days = later_days.of(found)[:limit]
+    by_key = found.in_bulk({key for _, key, _ in days})
+    events = [replace(_event(by_key[key]), day=day, what=what) for day, key, what in days if key in by_key]
     events += [_event(incident) for incident in found[:limit]]
     return sorted(events, key=lambda event: event.day, reverse=True)[:limit]
 

@@ -11,7 +11,7 @@ from incidents.audiences.messages import AUDIENCE_OF, Log, Message, logs_of
 from incidents.duties.standing import duties_of
 from incidents.models import Audience, Incident, Reach, Statement, StatementKind
 from incidents.models.quantities import PERSONS
-from incidents.models.statements import CHANGES, NOT_STATED
+from incidents.models.statements import CHANGES, NOT_STATED, PROMPT_MARK, SEQUEL_MARK
 from incidents.publication.polite_style import polite
 from incidents.publication.wording import public_actor, public_title
 from incidents.statements.facts import facts_of
@@ -20,7 +20,6 @@ from printing.prose.filling import letters
 
 SECTION = CHANGES
 REPORT_HEADING = "前回の報告からの追加・変更"
-TITLE_SUFFIX = "（続報）"
 
 
 @dataclass(frozen=True)
@@ -58,6 +57,10 @@ def _papers(incident: Incident) -> Log:
 def is_sequel(statement: Statement) -> bool:
     """Return whether a new paper is titled 続報. Its own name tells a 確報 from the report before it."""
     return statement.kind != StatementKind.FINAL and earlier_paper(statement, statement.incident) is not None
+
+
+def sequel_title(title: str) -> str:
+    return title.removesuffix(PROMPT_MARK)[:196] + SEQUEL_MARK
 
 
 def sequel_text(statement: Statement, incidents: Sequence[Incident], *, is_correction: bool = False) -> str:

@@ -30,6 +30,7 @@ PAPERS = {
     StatementKind.PRESS_RELEASE: "プレスリリース",
     StatementKind.COUNCIL_REPORT: "審議会への報告",
 }
+_INTERIM = "続報"
 
 
 def tab_url(incident: Incident, tab: str) -> str:
@@ -40,6 +41,10 @@ def tab_url(incident: Incident, tab: str) -> str:
 def paper_url(incident: Incident, statement: Statement) -> str:
     """The incident's page with this paper beside the steps."""
     return f"{incident.get_absolute_url()}?paper={statement.pk}"
+
+
+def _name_of(paper: Statement) -> str:
+    return _INTERIM if paper.is_interim_report else PAPERS[StatementKind(paper.kind)]
 
 
 @dataclass(frozen=True)
@@ -92,16 +97,18 @@ class StepParts:
         return [row for row in self.statements if row.status == status and row.kind in kinds and row.law == law]
 
     def _sent(self, title: str, day: date, kinds: Collection[str], law: str = "") -> Step:
+        """Lead to the last paper, and to each 続報 that has followed a 速報."""
+        sent = [row for row in self._papers(StatementStatus.ISSUED, kinds, law) if row.sent_on]
         links = []
-        sent = [(row, row.sent_on) for row in self._papers(StatementStatus.ISSUED, kinds, law) if row.sent_on]
-        for row, sent_on in sent[-1:]:
-            other_day = "" if sent_on == day else f"（{month_day(sent_on)}送付）"
+        for row in [row for row in sent if not row.is_interim_report][-1:]:
             pdf = reverse("print_statement", args=[self.incident.pk, row.pk])
-            links = [
-                Link(f"発出した{PAPERS[StatementKind(row.kind)]}{other_day}", paper_url(self.incident, row)),
-                Link("PDF出力", pdf),
-            ]
+            links = [self._sent_link(row, day), Link("PDF出力", pdf)]
+        links += [self._sent_link(row, None) for row in sent if row.is_interim_report]
         return Step(title, done=True, note=f"{month_day(day)}送付", links=links)
+
+    def _sent_link(self, paper: Statement, said_day: date | None) -> Link:
+        day = f"（{month_day(paper.sent_on)}送付）" if paper.sent_on and paper.sent_on != said_day else ""
+        return Link(f"発出した{_name_of(paper)}{day}", paper_url(self.incident, paper))
 
     def _begun(self, title: str, note: str, kind: StatementKind, law: str = "") -> Step | None:
         """Follow a paper that nothing asks for, if the office has begun one. It leads only once it is under way."""
@@ -115,7 +122,7 @@ class StepParts:
         begun = [row for row in self.statements if (row.kind, row.law) == (kind, law) and row.stage in UNDER_WAY]
         for row in begun[-1:]:
             issue = reverse("issue_statement", args=[row.incident_id, row.pk]) if "draft_statement" in self.may else ""
-            shown = {"paper": PAPERS[kind], "url": row.get_absolute_url(), "issue_url": issue}
+            shown = {"paper": _name_of(row), "url": row.get_absolute_url(), "issue_url": issue}
             step = paper_step(Step(title, note=note, paper=row), row.stage, row.dispatch_key, **shown)
             return replace(step, links=[replace(link, url=paper_url(self.incident, row)) for link in step.links])
         if "draft_statement" not in self.may:
@@ -125,9 +132,11 @@ class StepParts:
             return Step(title, note=note)
         if drafts := self._papers(StatementStatus.DRAFT, [kind], law):
             url = reverse("complete_statement", args=[self.incident.pk, drafts[-1].pk])
-            button = Button(f"{PAPERS[kind]}を確認して発出", url)
+            button = Button(f"{_name_of(drafts[-1])}を確認して発出", url)
             return Step(title, note=f"{note}下書きは作成済みです。", button=button, paper=drafts[-1])
         today = format_date(self.duties.day)
         fields = {"kind": kind, "law": law, "paper_day": today, "token": uuid.uuid4(), "lead_on": "1"}
-        button = Button(f"{PAPERS[kind]}を作成", self._url("draft_statement"), post=True, fields=fields)
+        is_interim = kind == StatementKind.PROMPT and any(row.law == law and row.sent_on for row in self.statements)
+        name = _INTERIM if is_interim else PAPERS[kind]
+        button = Button(f"{name}を作成", self._url("draft_statement"), post=True, fields=fields)
         return Step(title, note=note, button=button)

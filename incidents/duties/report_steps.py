@@ -3,12 +3,16 @@
 from collections.abc import Iterator
 from dataclasses import replace
 
-from common.leaks import Law
+from common.leaks import BY_CODE, Law
 from common.wareki import month_day
+from dispatches.steps import UNDER_WAY
+from incidents.audiences.accounts import owed_changes
+from incidents.audiences.messages import logs_of
 from incidents.cases.step_parts import PAPERS, StepParts
 from incidents.duties.clocks import Deadline
 from incidents.models import (
     LEAK_REPORTS,
+    Audience,
     StatementKind,
     StatementStatus,
 )
@@ -23,7 +27,12 @@ class ReportSteps(StepParts):
         owed = [deadline for deadline in self.duties.deadlines if deadline.kind == kind]
         for deadline in owed:
             law = "" if len(owed) == 1 else f"（{deadline.law.label}）"
-            yield from self._with_interim_report(self._report(title + law, deadline), deadline, law)
+            step = self._report(title + law, deadline)
+            running = [other.kind for other in self.duties.running if other.law == deadline.law]
+            if kind == StatementKind.FINAL and running == [kind]:
+                yield from self._with_interim_report(step, deadline.law, law)
+            else:
+                yield step
         due = next((deadline.last for deadline in self.duties.awaited if deadline.kind == kind), None)
         yield from (sent := list(self._sent_unasked(kind)))
         is_followed_up = any(follow_up.kind == kind for follow_up in self.duties.follow_ups)
@@ -35,19 +44,30 @@ class ReportSteps(StepParts):
                 step = replace(step, links=[Link("任意で報告", url)])
             yield step
 
-    def _with_interim_report(self, step: Step, deadline: Deadline, law: str) -> Iterator[Step]:
+    def _with_interim_report(self, final: Step, law: Law, law_words: str = "") -> Iterator[Step]:
         """Between the 速報 and the 確報 the office may report what is new. No law asks for it, so it is no task."""
         kind = StatementKind.PROMPT
-        running = [other.kind for other in self.duties.running if other.law == deadline.law]
-        if deadline.kind != StatementKind.FINAL or running != [StatementKind.FINAL]:
-            yield step
-        elif begun := self._begun(_REPORT.format(f"続報{law}"), "確報の前に、任意で報告します。", kind, deadline.law):
-            yield from (begun, step)
+        title = _REPORT.format(f"続報{law_words}")
+        is_final_under_way = final.paper is not None and final.paper.stage in UNDER_WAY
+        if begun := self._begun(title, "確報の前に、任意で報告します。", kind, law):
+            yield from (begun, final)
+        elif "draft_statement" in self.may and not is_final_under_way and (changed := self._changed_since_report(law)):
+            note = f"報告した後に、報告した内容（{changed}）が変わりました。確報の前に、任意で報告できます。"
+            yield from (replace(self._to_send(title, note, kind, law), optional=True), final)
         else:
-            yield replace(step, links=[*step.links, *self._interim_links(deadline.law)])
+            links = self._links("確報の前に続報を出す", "draft_statement", f"?kind={kind}&law={law}")
+            yield replace(final, links=[*final.links, *links])
 
-    def _interim_links(self, law: Law) -> list[Link]:
-        return [*self._links("確報の前に続報を出す", "draft_statement", f"?kind={StatementKind.PROMPT}&law={law}")]
+    def _changed_since_report(self, law: Law) -> str:
+        log = logs_of((self.incident.pk,))[self.incident.pk]
+        if (last := log.last_to(Audience.STATE, law)) is None:
+            return ""
+        now = log.present_account(self.incident)
+        labels = [change.label for change in owed_changes(last.account, now, Audience.STATE)]
+        reported = {code for code in last.account.coverage.heads if BY_CODE[code].law == law}
+        if reported != {head.code for head in self.duties.found if head.law == law}:
+            labels.append("該当する事態")
+        return "、".join(labels)
 
     def _sent_unasked(self, kind: StatementKind) -> Iterator[Step]:
         """Reports that have left under a law that asks for none now."""
@@ -74,8 +94,9 @@ class ReportSteps(StepParts):
             title = _REPORT.format(f"{follow_up.label}（{follow_up.law.label}）")
             step = self._to_send(title, f"{follow_up.words}について、報告していません。", follow_up.kind, follow_up.law)
             if follow_up.label == PAPERS[StatementKind.FINAL]:
-                step = replace(step, links=[*step.links, *self._interim_links(follow_up.law)])
-            yield replace(step, links=[*step.links, *self._waiver_links]) if follow_up.can_be_waived else step
+                yield from self._with_interim_report(step, follow_up.law, f"（{follow_up.law.label}）")
+            else:
+                yield replace(step, links=[*step.links, *self._waiver_links]) if follow_up.can_be_waived else step
 
     def _guideline_report(self) -> Iterator[Step]:
         if (report := self.duties.guideline_report) is None:

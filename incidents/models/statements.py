@@ -34,6 +34,8 @@ _OPEN_ITEM = "未判明"
 # The keys of a later paper's two sections: the changed values, and the office's own words.
 CHANGES = "changes"
 OWN_WORDS = "own_words"
+SEQUEL_MARK = "（続報）"  # in the title of a later paper
+PROMPT_MARK = "（速報）"
 
 
 class StatementKind(models.TextChoices):
@@ -145,9 +147,20 @@ class Statement(Dispatched, CountedSaves, SealableRow, FrozenOnceIssued):
         return self.get_kind_display() if self.key_id else self.title
 
     @property
+    def is_interim_report(self) -> bool:
+        """Whether it is a 続報 to the Commission that is no 確報. It has the kind and the form of a 速報."""
+        return self.kind == StatementKind.PROMPT and SEQUEL_MARK in self.title
+
+    @property
+    def kind_name(self) -> str:
+        """What staff call it. Programs read the label of its kind."""
+        label = self.get_kind_display()
+        return label.replace(PROMPT_MARK, SEQUEL_MARK) if self.is_interim_report else label
+
+    @property
     def outside_name(self) -> str:
         """In mail and file names, without its title."""
-        return f"{self.get_kind_display()}　{self.incident.outside_name}"
+        return f"{self.kind_name}　{self.incident.outside_name}"
 
     def get_absolute_url(self) -> str:
         """The statement's own page."""

@@ -39,6 +39,8 @@ class TimelineEventQuerySet(InUseQuerySet):
 class TimelineEvent(TrackedModel):
     """経緯の一行: a day or month, a time as told, and what happened; the order is the one in which it was entered."""
 
+    SHOWN_AT_CREATION = ("day", "time", "text", "public_text")
+
     incident = models.ForeignKey(Incident, models.PROTECT, related_name="events", verbose_name="事故")
     strand = models.CharField("区分", max_length=8, choices=Strand, default=Strand.COURSE)
     day = PartialDateField("年月日", blank=True)

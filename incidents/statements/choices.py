@@ -72,16 +72,19 @@ def store_choices(draft: Statement, choices: Choices, actor: Actor) -> None:
     if choices.change_rows:
         draft.store_as(actor, action="edit_statement", change_rows=_ticks(draft, choices))
     for told_of in incidents_of(draft):
-        store_public_lines(told_of, choices.lines, choices.tellings, actor)
+        store_public_lines(told_of, choices.lines, choices.tellings, actor, "edit_statement")
     if choices.responses:
         edit_timeline(incident, lines=choices.responses, actor=actor, strand=Strand.RESPONSE, is_public=True)
 
 
-def store_public_lines(incident: Incident, lines: Mapping[int, str], tellings: Mapping[int, str], actor: Actor) -> None:
-    for event in incident.events.in_use().filter(pk__in=lines):
-        event.store_as(actor, action="word_incident", public_text=lines[event.pk], is_worded=True)
-    for telling in incident.tellings.in_use().filter(pk__in=tellings):
-        telling.store_as(actor, action="word_incident", public_text=tellings[telling.pk], is_worded=True)
+def store_public_lines(
+    incident: Incident, lines: Mapping[int, str], tellings: Mapping[int, str], actor: Actor, action: str
+) -> None:
+    """A form sends all its lines back, so only those that are new or changed are written."""
+    for rows, texts in ((incident.events, lines), (incident.tellings, tellings)):
+        for row in rows.in_use().filter(pk__in=texts):
+            if not row.is_worded or row.public_text != texts[row.pk]:
+                row.store_as(actor, action=action, public_text=texts[row.pk], is_worded=True)
 
 
 def previewed(draft: Statement, all_facts: Sequence[Facts], choices: Choices) -> list[Facts]:

@@ -65,7 +65,8 @@ class Statements(PaperKind):
     case_model = Incident
 
     def describe(self, row: Any, options: Options) -> Description:
-        title, organ = f"{row.get_kind_display()}　{row.incident.title}", organ_name(form_items.sender(row))
+        title = f"{row.kind_name}　{row.incident.title}"
+        organ = organ_name(form_items.sender(row))
         return Description(title, organ, row.paper_day, row.number, row.incident_id, row.key, bool(row.key_id))
 
     def notice_name(self, dispatch: Dispatch) -> str:
@@ -202,7 +203,7 @@ def _note_telling(row: Any, dispatch: Dispatch, actor: Actor, action: str) -> No
             telling.is_removed = True
             telling.save_as(actor, action="remove_telling", reason="書類の送付の取消し")
         return
-    note = f"{row.get_kind_display()}　{dispatch.number}".strip()  # in clear, so without a notice's number
+    note = f"{row.kind_name}　{dispatch.number}".strip()  # in clear, so without a notice's number
     given = {"incident_id": row.incident_id, "persons": dispatch.options.get("persons"), "note": note}
     if (reach := (row.coverage or {}).get("reach")) in WRITTEN_TO_BEFORE:
         given["name"] = Reach(reach).label

@@ -7,7 +7,7 @@ from collections.abc import Iterator, Sequence
 from datetime import date
 from typing import NamedTuple
 
-from django.db.models import Exists, IntegerField, OuterRef, QuerySet
+from django.db.models import Exists, IntegerField, OuterRef, QuerySet, Subquery
 from django.db.models.fields.json import KT
 from django.db.models.functions import Cast
 from django.urls import reverse
@@ -60,6 +60,13 @@ def report_contacts() -> QuerySet[Telling]:
     owners = dispatches.alias(line=Cast(KT("options__telling"), IntegerField())).filter(line=OuterRef("pk"))
     found: QuerySet[Telling] = Telling.objects.in_use().filter(~Exists(owners), report_kind__in=KINDS)
     return found
+
+
+def interim_report_lines(incident: Incident) -> set[int]:
+    """Return the keys of the lines that the sending of a 続報 has written. They are stored as those of a 速報."""
+    options = Dispatch.objects.filter(kind=Statement.PAPER_KIND, row=OuterRef("pk")).values("options")[:1]
+    reports = incident.statements.filter(kind=StatementKind.PROMPT).annotate(options=Subquery(options))
+    return {(vars(row)["options"] or {}).get("telling", 0) for row in reports if row.is_interim_report}
 
 
 def owed_laws_of(incident: Incident, duties: Duties, kind: str) -> list[str]:

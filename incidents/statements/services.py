@@ -35,7 +35,7 @@ from incidents.models import (
     StatementSection,
     StatementStatus,
 )
-from incidents.models.statements import WORDING_EDITION
+from incidents.models.statements import PROMPT_MARK, SEQUEL_MARK, WORDING_EDITION
 from incidents.publication.postings import PAPER_CORRECTED
 from incidents.publication.services.postings import take_down_outdated
 from incidents.publication.services.publishing import require_not_held
@@ -118,7 +118,7 @@ def compose_statement(
     }
     row.title, row.issuer = head["title"], head["issuer"]
     if not others and sequels.is_sequel(row):
-        row.title = row.title[:196] + sequels.TITLE_SUFFIX
+        row.title = sequels.sequel_title(row.title)
     if has_letterhead(row):
         row.seal, row.receipt_number = NO_SEAL, incident.receipt_number
     return row
@@ -261,9 +261,12 @@ def take_facts(statement: Statement, actor: Actor) -> None:
     row.paper_day = day
     for fact in head_facts(row):
         stored = getattr(row, fact.name, "")
-        typed = replace(fact, value=stored.removesuffix("（訂正）").removesuffix(sequels.TITLE_SUFFIX))
+        if row.is_interim_report and fact.value.endswith(PROMPT_MARK) and PROMPT_MARK not in stored:
+            stored = stored.replace(SEQUEL_MARK, PROMPT_MARK + SEQUEL_MARK)  # the facts give the title of a 速報
+        typed = replace(fact, value=stored.removesuffix("（訂正）").removesuffix(SEQUEL_MARK))
         if typed.value and fact.name in dispatch.made_from and not changes(dispatch.made_from, [typed], dispatch.key):
-            setattr(row, fact.name, fact.value + stored.removeprefix(typed.value))
+            renewed = fact.value + stored.removeprefix(typed.value)
+            setattr(row, fact.name, renewed.replace(PROMPT_MARK + SEQUEL_MARK, SEQUEL_MARK))
     row.check_lock(row.lock)  # whoever has the sheet open sees that it changed
     row.store_as(actor, action="refresh_dispatch")
     take_sections(row, actor, "refresh_dispatch")

@@ -181,7 +181,7 @@ def export_statement(request: HttpRequest, pk: int, number: int) -> HttpResponse
     """The paper as a Word file."""
     statement = _find(request, "export_statement", pk, number)
     author = organ_name(form_items.sender(statement))
-    name = statement.get_kind_display()
+    name = statement.kind_name
     return _refusal(request, statement) or sheet_word(code_of(statement), statement, name, author=author)
 
 
@@ -379,7 +379,7 @@ class IssueStatementView(IssueMixin, WordedStatementView):
         return field
 
     def get_success_message(self, result: Any) -> str:
-        return f"{result.get_kind_display()}を{'送付済みとして登録' if self.has_left else '発出'}しました。"
+        return f"{result.kind_name}を{'送付済みとして登録' if self.has_left else '発出'}しました。"
 
     def get_next_url(self, result: Any) -> Any:
         return result.incident if "lead_on" in self.request.POST else result

@@ -33,6 +33,7 @@ _DATE = re.compile(
     r")[】〕\]]?(?:[（(][月火水木金土日](?:曜日?)?[)）])?(?:頃|ごろ|予定)?"
 )
 _TWO_FIGURES = re.compile(r"(\d{1,2})[./](\d{1,2})(?![./\d])")
+_UNTIL = re.compile(rf"\s?[〜～~]\s?{_DATE.pattern}")
 _TIME = re.compile(rf"{CLOCK}(?:\s?(?:から|〜|～|~|－|-)\s?(?:{CLOCK}|翌[日朝])?(?:まで)?)?")
 _HOURS = re.compile(r"(\d{1,2})\s?[時:]\s?(\d{1,2})?")
 LONGEST_TIME = 40  # as TimelineEvent.time
@@ -142,13 +143,19 @@ def _goes_back(before: PartialDate, day: PartialDate) -> bool:
 def _dated(line: str, after: PartialDate, parser: _Parser) -> tuple[PartialDate | None, str]:
     """The date at the beginning of a line and what follows; (None, the line) where none stands there."""
     match = _DATE.match(line)
-    if match is None or not (match[0][-1] in "）)】〕]" or _ends(line[match.end() :])):
+    if match is None:
+        return None, line
+    rest = line[match.end() :]
+    until = _UNTIL.match(rest)
+    if until and _ends(rest[until.end() :]):  # a line has one day, so its text keeps the period
+        rest = line
+    elif not (match[0][-1] in "）)】〕]" or _ends(rest)):
         return None, line
     written = match[0]
     figures = unicodedata.normalize("NFKC", written)
     # 12/1: in a course of events a month and a day, never a year and a month.
     meant = _TWO_FIGURES.sub(r"\1月\2日", figures) if _TWO_FIGURES.match(figures) else written
-    return _by_itself(parser(meant, after)), line[match.end() :].strip()
+    return _by_itself(parser(meant, after)), rest.strip()
 
 
 def _by_itself(day: PartialDate) -> PartialDate:

@@ -3,6 +3,8 @@
 from django import forms
 
 from incidents.cases.views.answering import IncidentFormView
+from incidents.duties.standing import duties_of
+from incidents.duties.steps import wait_for_facts
 from incidents.timeline import services
 from web.forms import CaseForm, StepForm, day_box, text_box
 
@@ -23,6 +25,10 @@ class SendNewFactsView(IncidentFormView):
     heading = "新しい事実の報告"
     submit_label = "新しい事実を報告"
     success_message = "新しい事実を報告し、経緯に追加しました。"
+
+    def get_explanation(self) -> str:
+        wait = wait_for_facts(duties_of(self.object, self.today))
+        return "".join(f"{label}：{words}。" for label, words in wait.facts) if wait else ""
 
 
 class ReviewForm(StepForm):

@@ -89,8 +89,10 @@ def _add_lines(
     strand: str = Strand.COURSE,
     is_public: bool = False,
 ) -> list[TimelineEvent]:
-    is_news = _is_news(incident, actor)
     rows = list(incident.events.in_use())
+    is_first_account = action == "edit_timeline" and not rows and incident.status == IncidentStatus.OPEN
+    # The first 経緯 completes the report, unless a paper was written without it.
+    is_news = _is_news(incident, actor) and (not is_first_account or incident.statements.exists())
     standing = {(row.day.start, row.day.end, row.time, row.text, row.strand) for row in rows}
     fresh = [line for line in lines if (line.day.start, line.day.end, line.time, line.text, strand) not in standing]
     by_day = in_order(days_of(rows)) and in_order([line.day for line in fresh])

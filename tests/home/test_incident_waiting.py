@@ -9,9 +9,12 @@ from django.utils import timezone
 
 from bench.timing import statements
 from bench.visitors import Visitor
-from common.wareki import format_date
+from common.wareki import PartialDate, format_date
 from history.writing import SYSTEM
 from incidents.cases.services.reporting import cancel_incident
+from incidents.duties.standing import duties_of
+from incidents.timeline.chronicle_reading import Line
+from incidents.timeline.services import edit_timeline, send_new_facts
 from organization.models import Role
 from tests.home import dashboards
 from tests.home.dashboards import days_left
@@ -85,6 +88,20 @@ def test_a_department_sees_its_own_open_cases_and_others_see_none():
     reported(other, title="他課のもの")
     assert waiting(person(Role.CLERK, mine)) == {"own_incidents": [("自課のもの", None)]}
     assert [waiting(person(role, mine)) for role in (Role.IT, Role.SECRETARIAT, Role.AUDITOR)] == [{}] * 3
+
+
+def test_a_department_is_asked_for_the_fact_that_the_judgement_waits_for():
+    mine = DepartmentFactory()
+    clerk, today = person(Role.CLERK, mine), timezone.localdate()
+    incident = answered(known(text(days_ago(1)), department=mine, figures="3名分以上"), today, rule43_4="unknown")
+    edit_timeline(incident, lines=[Line(PartialDate.of(today), "", "連絡を受けた")], actor=clerk)
+    assert dashboards.tasks(person(Role.OFFICE), "new_facts") == []  # the first 経緯 is part of the report
+    (task,) = dashboards.tasks(clerk, "own_incidents")
+    assert task.step_url == reverse("send_new_facts", args=[incident.pk])
+    assert "100人を超える" in task.detail
+    assert task.target == duties_of(incident, today).awaited[0].last
+    send_new_facts(incident, found_on=today, text="14人でした。", on=today, actor=clerk)
+    assert [task.verb for task in dashboards.tasks(clerk, "own_incidents")] == ["再発防止策を入力する"]
 
 
 def test_the_first_page_asks_the_same_for_many_cases_as_for_one():

@@ -45,6 +45,11 @@ def test_words_that_only_begin_like_a_date_or_a_time_are_text(text):
     assert told(f"R3.12.1 {text}\n{text}") == [("R3.12.1", "", text)] * 2
 
 
+def test_a_line_about_several_days_stands_on_the_first_and_keeps_its_words():
+    (line,) = read("12月22日～23日 封入した", PartialDate.of(date(2021, 12, 1))).lines
+    assert (line.day.start, line.text) == (date(2021, 12, 22), "12月22日～23日 封入した")
+
+
 def test_a_date_alone_is_the_day_of_the_lines_under_it():
     assert told("R3.12.1\n午前10時 会議\n返却") == [("R3.12.1", "午前10時", "会議"), ("R3.12.1", "", "返却")]
 

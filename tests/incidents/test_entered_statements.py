@@ -8,6 +8,7 @@ from django.urls import reverse
 from lxml import html
 
 from common.wareki import format_date
+from dispatches.models import Dispatch
 from dispatches.services.approvals import Standing
 from history.writing import SYSTEM
 from incidents import occurrence
@@ -316,8 +317,21 @@ def test_a_report_before_the_final_one_is_offered_and_then_followed(people):
     assert offer not in [link.label for link in listed(people[0], incident)[final].links]
     sent_off(draft(incident, PROMPT))
     assert offer in [link.label for link in listed(people[0], incident)[final].links]
+    interim = "個人情報保護委員会への続報"
+    assert interim not in listed(people[0], incident)
+    edited(Incident.objects.get(), "187名分")
+    step = listed(people[0], incident)[interim]
+    assert (step.optional, step.due, step.button.label, "件数・人数" in step.note) == (True, None, "続報を作成", True)
     further = draft(incident, PROMPT)
-    assert listed(people[0], incident)["個人情報保護委員会への続報"].paper == further
+    assert listed(people[0], incident)[interim].paper == further
+    sent_off(further)
+    steps = listed(people[0], incident)
+    assert interim not in steps
+    links = [link.label[:6] for link in steps["個人情報保護委員会への速報"].links]
+    assert links == ["発出した速報", "PDF出力", "発出した続報"]
+    for tab in ("statements", "tellings", "history"):
+        assert "続報" in people[0].get(incident.get_absolute_url(), {"tab": tab}).text, tab
+    assert "速報" not in further.outside_name + Dispatch.objects.of("statement", further.pk).get().title
 
 
 def test_words_for_the_persons_who_were_found_later_stay_in_their_letter(people):

@@ -1,15 +1,27 @@
 """A line of an incident's history says what the person did, and no more."""
 
+from dataclasses import replace
+from datetime import timedelta
+
 import pytest
 from django.urls import reverse
 
 from common import leaks
-from history.writing import SYSTEM
-from incidents.models import StatementKind
+from common.wareki import PartialDate
+from dispatches.services.afterwards import correct_dispatch
+from history.writing import SYSTEM, request_id
+from incidents.duties.services.duties import settle_duties
+from incidents.models import Statement, StatementKind, Telling
+from incidents.statements.choices import Choices
+from incidents.statements.completion import complete_statement, write_statement
 from incidents.statements.services import draft_statement
+from incidents.timeline.chronicle_reading import Line
 from organization.models import Role
+from tests.dispatches.desk import dispatch_of
 from tests.incidents.factories import edited
 from tests.incidents.test_desk import TODAY, leak
+from tests.incidents.test_entered_statements import WORDED, called
+from tests.incidents.test_statements import complete, event, issued
 from tests.organization.factories import person
 from tests.records.factories import token
 from tests.seeds import seed_layouts
@@ -46,3 +58,41 @@ def test_saving_a_paper_is_one_line():
     office.press(form, form.primary()[0], {"text_cause": "宛先の確認を怠った。"})
     labels = [line.action_label for line in own_lines(office, incident)]
     assert ("書類の編集" in labels, [label for label in labels if "再作成" in label or "反映" in label]) == (True, [])
+
+
+def test_each_click_on_a_release_is_told_by_what_it_did():
+    seed_layouts(SYSTEM)
+    incident = leak(**WORDED)
+    called(incident, persons=2)
+    event(incident, str(TODAY), "点検した", is_worded=True)
+    clerk = person(Role.OFFICE)
+    office = Visitor(clerk)
+    by = {"on": TODAY, "actor": clerk}
+    choices = Choices(tellings={incident.tellings.get().pk: "訪問しました。"})
+    typed = {"texts": {}, "issuer": "見本区", "paper_day": TODAY, **by}
+    added = [Line(PartialDate.of(TODAY - timedelta(days=1)), "", "窓口を設けました。")]
+    with request_id("write"):
+        unsaved = Statement(incident=incident, kind=StatementKind.PRESS_RELEASE)
+        paper = write_statement(unsaved, token=token(), choices=replace(choices, responses=added), **typed)
+    *later, first = own_lines(office, incident)
+    assert first.action_label == "書類の作成"
+    assert {line.action_label for line in later} == {"書類の編集", "経緯の編集"}
+    told = {(change.label, change.after) for line in later for change in line.changes}
+    assert ("対外的な文", "窓口を設けました。") in told
+    assert [label for label, _ in told if label.endswith("順")] == []
+    written = Telling.history.count()
+    complete_statement(paper, choices=choices, lock=paper.lock, **typed)
+    assert Telling.history.count() == written
+    paper = issued(complete(Statement.objects.get()), TODAY, facts_checked=True)
+    with request_id("correct"):
+        correct_dispatch(dispatch_of(paper), **by)
+    assert [line.action for line in own_lines(office, incident)].count("correct_dispatch") == 1
+
+
+def test_a_judgement_that_repeats_the_facts_edits_nothing():
+    incident = leak()
+    clerk = person(Role.OFFICE)
+    office = Visitor(clerk)
+    facts = {"has_special_care": incident.has_special_care}
+    settle_duties(incident, facts=facts, replies={}, lock=incident.lock, on=TODAY, actor=clerk)
+    assert [line.action for line in own_lines(office, incident)] == ["answer_duties"]

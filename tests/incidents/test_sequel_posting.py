@@ -71,6 +71,19 @@ def test_only_the_public_page_is_owed_the_recovery_and_the_sequel_goes_on_it(off
     assert public_page().index(RECOVERED) < public_page().index("一部を回収")
     assert owed() == []
     assert texts(first) == printed
+    assert public_page().rpartition("変更履歴")[2].count("<strong>続報</strong>") == 1
+    assert "<strong>続報</strong>" in Client().get(reverse("public_front")).text
+    assert "<title>続報：" in Client().get(reverse("public_feed")).text
+
+
+def test_the_correction_asks_for_another_summary_only_until_it_is_rewritten(officer):
+    change(Incident.objects.get(), "22名分", recovery="part")
+    incident = change(Incident.objects.get(), "22名分", recovery="all", summary_holds=False)
+    client = DeskUser(officer).client
+    url = reverse("decide_publication", args=[incident.pk])
+    assert "の文を改めてください" in client.get(url).text
+    submit(client, "word_incident", incident, public_summary="通知を誤って送付し、全て回収しました。", telephone="1234")
+    assert "の文を改めてください" not in client.get(url).text
 
 
 @pytest.mark.parametrize(("posts", "stay"), [("True", 2), ("False", 0)])

@@ -63,7 +63,7 @@ def test_a_further_report_is_titled_so_and_warns_of_a_note_from_before_the_recov
     assert cautions_of(draft(incident, PROMPT)) == []
     change("128名分", recovery="all")
     report = draft(incident, PROMPT)
-    assert (report.title[-8:], draft(incident, FINAL).title[-4:]) == ("（速報）（続報）", "（確報）")
+    assert (report.title[-6:], draft(incident, FINAL).title[-4:]) == ("報告（続報）", "（確報）")
     assert f"「{LOST}」は前回の報告のまま" in "".join(cautions_of(report))
     change("128名分", summary="一覧表を紛失した。")
     assert cautions_of(draft(incident, PROMPT)) == []
@@ -133,5 +133,6 @@ def test_a_reported_loss_that_proves_to_be_none_is_called_no_leak_and_names_its_
     issued(complete(draft(incident, PROMPT)), TODAY, facts_checked=True, means="form")
     steps = listed(people[0], incident)
     assert steps["個人情報保護委員会への速報"].note.startswith(month_day(EARLIER))
-    (final,) = [step for title, step in steps.items() if "確報" in title]
-    assert "確報の前に続報を出す" in [link.label for link in final.links]
+    (interim,) = [step for title, step in steps.items() if "続報" in title]
+    assert (interim.optional, interim.button.label) == (True, "続報を確認して発出")
+    assert len([title for title in steps if "確報" in title]) == 1

@@ -1,7 +1,6 @@
 """事故: the page of one case, a department's report, and what the office does with it."""
 
 from collections.abc import Callable, Mapping, Sequence
-from dataclasses import replace
 from heapq import merge
 from typing import Any, cast
 
@@ -13,7 +12,7 @@ from django.utils.functional import cached_property
 from common import fiscal_year
 from dispatches.history_entries import dispatch_entries
 from history import changes
-from incidents.cases import count_history, lacking
+from incidents.cases import count_history, history_lines, lacking
 from incidents.cases.first_hour import first_hour
 from incidents.cases.forms.cancellation import CancelIncidentForm
 from incidents.cases.forms.case import EditIncidentForm, LackingFactsForm, ReportIncidentForm
@@ -132,7 +131,7 @@ def _size(incident: Any) -> str:
 def _history(incident: Incident, papers: Sequence[Statement], user: User) -> list[changes.Entry]:
     """Of the case and its parts; a joint release's belongs to the case that it was drafted from."""
     subjects: dict[Any, str] = {incident: ""}
-    subjects |= {paper: paper.get_kind_display() for paper in papers if paper.incident_id == incident.pk}
+    subjects |= {paper: paper.kind_name for paper in papers if paper.incident_id == incident.pk}
     # These rows are replaced, not edited, so only their names tell what changed.
     subjects |= {share: f"事故の所管（{share.name}）" for share in incident.departments.all()}
     subjects |= {count: count_history.subject_of(count) for count in incident.quantities.all()}
@@ -141,18 +140,10 @@ def _history(incident: Incident, papers: Sequence[Statement], user: User) -> lis
         subjects |= {row: str(row._meta.verbose_name) for row in getattr(incident, name).all()}
     names = {paper.pk: subjects[paper] for paper in papers if paper in subjects}
     subjects |= {row: str(row._meta.verbose_name) for row in ReleasePosting.objects.filter(statement__in=list(names))}
-    own = [_worded(entry) for entry in changes.entries(subjects, subjects)]
+    own = list(history_lines.tidied(changes.entries(subjects, subjects)))
     own = count_history.with_count_changes(own, incident)
-    approvals = dispatch_entries(Statement.PAPER_KIND, names, user)
+    approvals = history_lines.without_repeats(dispatch_entries(Statement.PAPER_KIND, names, user))
     return list(merge(own, approvals, key=lambda entry: entry.when, reverse=True))
-
-
-def _worded(entry: changes.Entry) -> changes.Entry:
-    """One action decides the publication and later corrects it."""
-    if entry.action == "decide_publication" and entry.typed_reason and getattr(entry.before, "published_on", None):
-        entry = replace(entry, action_label="事故の公表内容の訂正")
-    subjects = dict.fromkeys(filter(None, entry.subject.split("、")))
-    return replace(entry, subject="、".join(subjects))
 
 
 class ReportIncidentView(IncidentFormView):

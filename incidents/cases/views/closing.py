@@ -32,7 +32,7 @@ class CloseIncidentView(IncidentFormView):
         papers = readable(self.object, self.user)
         for row in papers.with_dispatch().filter(dispatch_stage__in=UNDER_WAY):
             step = "送付" if row.issued_on else "発出（終了後に発出するには、対応中に戻す必要があります）"
-            promises.append(Promise(f"{row.get_kind_display()}の{step}", "", None, "確認", row.get_absolute_url()))
+            promises.append(Promise(f"{row.kind_name}の{step}", "", None, "確認", row.get_absolute_url()))
         standing = papers.filter(status__in=(StatementStatus.DRAFT, StatementStatus.ISSUED), is_destroyed=False)
         sections = StatementSection.objects.filter(statement__in=standing, key__in=MEASURES)
         return {

@@ -92,6 +92,7 @@ def settle_duties(
     undecided = duties_of(incident, on).undecided
     if facts:
         rules.require(actor, "edit_incident", incident)
+    if any(getattr(incident, name) != value for name, value in facts.items()):
         incident.check_lock(lock)
         lock = incident.store_as(actor, action="edit_incident", **facts).lock
     answers = {}

@@ -13,7 +13,7 @@ from incidents.duties.forms.tellings import EditTellingForm, TellingForm
 from incidents.duties.services import tellings as services
 from incidents.duties.standing import duties_of
 from incidents.models import Audience, Incident, IncidentStatus, Telling
-from incidents.statements.report_contacts import leads_of
+from incidents.statements.report_contacts import interim_report_lines, leads_of
 from organization import rules
 from web.forms import ReasonForm
 
@@ -25,8 +25,10 @@ def tellings_panel(request: HttpRequest, incident: Incident) -> dict[str, Any]:
     tellings = list(rows.select_related("letter"))
     if any(row.report_kind for row in tellings):
         leads = {lead.contact: lead for lead in leads_of(incident, duties_of(incident, timezone.localdate()))}
+        interim = interim_report_lines(incident)
         for row in tellings:
             row.lead = leads.get(row)
+            row.report_name = "続報" if row.pk in interim else row.get_report_kind_display()
     return {"tellings": tellings, "may_enter_report": rules.may_on(request.user, "draft_statement", incident)}
 
 

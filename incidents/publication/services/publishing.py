@@ -217,7 +217,7 @@ def word_incident(
     if not names_checked and (names := names_told(texts)):
         raise LooksLikeName(names)
     require_present_figures(incident, public_summary)
-    store_public_lines(incident, lines or {}, tellings or {}, actor)
+    store_public_lines(incident, lines or {}, tellings or {}, actor, "word_incident")
     if contact != incident.contact and "telephone" not in (facts or {}):  # a program's contact has its number in it
         incident.telephone = ""
     before = present_facts(incident)

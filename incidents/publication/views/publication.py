@@ -90,13 +90,14 @@ class DecidePublicationView(IncidentFormView):
         now = corrections.present_facts(self.object) if kept else {}
         changes = corrections.differences(kept, now) if kept else []
         former = corrections.former_figure(self.object, publishing.public_words(self.object))
+        is_rewritten = any(change.label == corrections.LABELS["content"] for change in changes)
         return {
             "is_published": services.is_published(self.object),
             "changes": changes,
             "takes_releases_down": services.outdated_papers(self.object).filter(posting__is_removed=False).exists(),
             "has_posted_release": statements_about(self.object).filter(posting__is_removed=False).exists(),
             "former_figure": former,
-            "is_outdated": corrections.is_summary_outdated(self.object, now),
+            "is_outdated": corrections.is_summary_outdated(self.object, now) and not is_rewritten,
         }
 
     def get_form(self, form_class: Any = None) -> Any:

@@ -1,0 +1,37 @@
+"""What a department's home asks while a head is 確認中. It is read in the query of the incidents themselves."""
+
+from datetime import date, timedelta
+from typing import Any
+
+from django.db.models import Exists, OuterRef, QuerySet, Subquery
+
+from common.leaks import BY_CODE, PROMPT_DAYS
+from incidents.duties.asking import knowing
+from incidents.models import DutyAnswer, DutyReply, IncidentStatus, TimelineEvent
+
+
+def with_awaited_facts(incidents: QuerySet) -> QuerySet:
+    answers = DutyAnswer.objects.filter(incident=OuterRef("pk"))
+    unknown = answers.filter(reply=DutyReply.UNKNOWN, suggested=DutyReply.UNKNOWN).order_by("pk").values("head")
+    unread = TimelineEvent.objects.in_use().filter(incident=OuterRef("pk"), is_unread=True)
+    as_new_fact = TimelineEvent.history.filter(id=OuterRef("pk"), action="send_new_facts")
+    return incidents.annotate(
+        first_unknown=Subquery(unknown[:1]),
+        second_unknown=Subquery(unknown[1:2]),
+        has_found_head=Exists(answers.filter(reply=DutyReply.YES)),
+        has_sent_facts=Exists(unread.filter(Exists(as_new_fact))),
+    )
+
+
+def awaited_words(incident: Any) -> str:
+    """Return nothing while the office has yet to read the department's answer."""
+    if incident.status != IncidentStatus.OPEN or not incident.first_unknown or incident.has_sent_facts:
+        return ""
+    return f"確認中の要件：{BY_CODE[incident.first_unknown].words}{'など' if incident.second_unknown else ''}"
+
+
+def awaited_by(incident: Any) -> date | None:
+    """Return the last day of the 速報, unless another head has made that owed already."""
+    known = knowing(incident)
+    first = known.reportable_on or known.day
+    return first + timedelta(days=PROMPT_DAYS[-1] - 1) if first and not incident.has_found_head else None

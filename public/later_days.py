@@ -1,0 +1,47 @@
+"""The days on which what was public of an incident was corrected or added to. A later one hides no earlier one."""
+
+from collections.abc import Iterator
+from datetime import date
+
+from django.db.models import Exists, F, OuterRef, Q, QuerySet
+
+from incidents.models import Incident, Statement, StatementKind, StatementSection
+from incidents.publication.postings import posted_releases
+
+_CORRECTION = "訂正"
+
+
+def of(incidents: QuerySet[Incident]) -> list[tuple[date, int, str]]:
+    """Return each day with its incident's key and what happened, the newest first."""
+    # An incident holds only its last day. The trail is asked for nothing but the earlier ones.
+    versions = Incident.history.filter(id__in=incidents.exclude(corrected_on=None).values("pk"))
+    corrected = versions.exclude(corrected_on=None).order_by().values_list("corrected_on", "id").distinct()
+    days = {(day, key, _CORRECTION) for day, key in corrected}
+    days.update(_of_releases(incidents))
+    return sorted((row for row in days if row[0]), reverse=True)
+
+
+def _of_releases(incidents: QuerySet[Incident]) -> Iterator[tuple[date, int, str]]:
+    """A correction counts also after it was taken down. A first release of the day of publication is part of that."""
+    rows = _postings(incidents, "incident").union(_postings(incidents, "joint__incident"))
+    for key, published_on, sent_on, posted_on, is_correction, is_sequel, is_posted in rows:
+        if is_correction:
+            yield sent_on, key, _CORRECTION
+        elif is_posted and is_sequel:
+            yield posted_on, key, "続報"
+        elif is_posted and published_on.end and published_on.end < posted_on:
+            yield posted_on, key, "プレスリリースの掲載"
+
+
+def _postings(incidents: QuerySet[Incident], path: str) -> QuerySet:
+    papers: QuerySet = Statement.objects.filter(posting__isnull=False, **{f"{path}__in": incidents.values("pk")})
+    same = Q(incident=OuterRef("about")) | Q(joint__incident=OuterRef("about"))
+    earlier = Statement.objects.sent().filter(same, kind=StatementKind.PRESS_RELEASE, pk__lt=OuterRef("pk"))
+    replacing = StatementSection.objects.filter(statement=OuterRef("pk"), key="replaces", is_removed=False)
+    marks = {
+        "is_correction": Exists(replacing),
+        "is_sequel": Exists(earlier),
+        "is_posted": Exists(posted_releases().filter(pk=OuterRef("pk"))),
+    }
+    papers = papers.with_dispatch().annotate(about=F(path)).annotate(**marks).order_by()
+    return papers.values_list("about", f"{path}__published_on", "sending_day", "posting__posted_on", *marks)

@@ -18,6 +18,7 @@ from common.follow_ups import (
 from web.forms import CaseForm
 
 __all__ = ["AskingRadios", "AskingSelect", "ConditionalForm", "Group"]
+_MOST_NAMED = 2
 
 
 @dataclass(frozen=True)
@@ -89,7 +90,7 @@ class ConditionalForm(CaseForm):
         if questions and not names.isdisjoint(self.changed_data):
             self.errors.pop(field.name, None)
             cause = f"「{field.label}」は、「{questions[0].label}」で選択した内容には使わない欄です。"
-            self.add_error(field.name, f"{cause}空欄にするか、選択を見直してください。")
+            self.add_error(field.name, f"{cause}空欄にするか、{_other_choice(questions[0], number)}ください。")
 
     def _marker(self, key: str) -> str:
         return self.add_prefix(f"{key}-group")
@@ -131,3 +132,12 @@ class ConditionalForm(CaseForm):
         """Return the fields that are in no group and no section."""
         grouped = {name for _, _, names in self.GROUPS for name in names}
         return [field for field in super().first_fields if field.name not in grouped]
+
+
+def _other_choice(question: BoundField, number: int) -> str:
+    """Name the choices that ask for a group, unless they are many."""
+    widget = question.field.widget
+    asking = [label for value, label in widget.choices if str(number) in widget.asks.get(str(value), "").split()]
+    if not 0 < len(asking) <= _MOST_NAMED:
+        return "選択を見直して"
+    return "または".join(f"「{label}」" for label in asking) + "を選択して"

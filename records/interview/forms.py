@@ -14,9 +14,10 @@ from records.contracts.company_values import has_company_values
 from records.contracts.forms import company_question
 from records.interview import script, stored
 from records.interview.causes import cause_of_question
+from records.interview.linked_contracts import linkages_beside
 from records.interview.script import Question
 from records.interview.shared_answers import received_items_note, shared_line, shared_sheets
-from records.interview.steps import followers, linkages_beside
+from records.interview.steps import followers
 from records.models import LinkageVersion, OutsourcingVersion, RecordVersion
 from records.review.checks.items import split_items
 from records.review.services.completeness import missing_fields

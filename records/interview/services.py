@@ -12,9 +12,10 @@ from history.once import once
 from history.writing import Actor
 from organization.locks import locked
 from records.interview import stored
+from records.interview.linked_contracts import linkages_beside
 from records.interview.script import Question, pages_of, questions_of
 from records.interview.shared_answers import contracts_beside
-from records.interview.steps import followers, linkages_beside
+from records.interview.steps import followers
 from records.models import LinkageVersion, OutsourcingVersion, PaperSection, Proposal, RecordVersion
 from records.planning.procedures import Plan
 from records.planning.services.planning import start_proposal

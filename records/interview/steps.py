@@ -9,9 +9,10 @@ from django.urls import reverse
 from organization.models import User
 from records.contracts.companies import QUESTION as COMPANY
 from records.contracts.company_values import changes_company
+from records.interview.linked_contracts import may_end_a_linkage
 from records.interview.script import Page, Question, page_url, pages_of, questions_of
 from records.interview.unconfirmed import unconfirmed_of
-from records.models import LinkageVersion, Proposal, RecordVersion
+from records.models import Proposal, RecordVersion
 from records.planning.recipient_lists import may_be_repeated
 from records.proposals.progress import hand_on_url
 from records.review.checks import RULES
@@ -33,16 +34,6 @@ def found_by(rule: str, record: RecordVersion) -> tuple[str, ...]:
     return finding.parts if finding else ()
 
 
-def linkages_beside(contract: RecordVersion, records: Sequence[RecordVersion]) -> list[LinkageVersion]:
-    linkages = [other for other in records if isinstance(other, LinkageVersion)]
-    return [linkage for linkage in linkages if sharing.are_of_one_service(linkage, contract)]
-
-
-def _may_end_a_linkage(contract: RecordVersion, records: Sequence[RecordVersion]) -> bool:
-    has_end = kind_of(contract).period(contract)[1] is not None
-    return has_end and any(linkage.linked_until.is_blank for linkage in linkages_beside(contract, records))
-
-
 _CONDITIONS: dict[str, Callable[[RecordVersion], bool]] = {
     "change": lambda record: record.is_change,
     "duty": lambda record: record.is_change or kind_of(record) is OUTSOURCING,
@@ -62,7 +53,7 @@ def applies(question: Question, record: RecordVersion, records: Sequence[RecordV
     if question.when == "sheet":  # it only finds out whether another sheet is needed
         return question.may_call_for_more(records)
     if question.when == "linked_contract":
-        return _may_end_a_linkage(record, records)
+        return may_end_a_linkage(record, records)
     return _CONDITIONS[question.when](record)
 
 

@@ -6,7 +6,7 @@ from django.contrib import messages
 
 from organization.http import SignedInRequest
 from records.models import RecordVersion
-from records.review.checks.procedures import chosen_for
+from records.review.checks.procedures import REASONS, chosen_for
 from records.sheets.kinds import kind_of
 
 
@@ -24,3 +24,12 @@ def warn_of_spare_sheets(request: SignedInRequest, before: RecordVersion, record
     for kind in called - {kind for sheet in records for kind in chosen_for(sheet)}:
         words = "不要な場合は、「回答の確認」で「この記録票を削除」を押してください。"
         messages.warning(request, f"回答を変更しましたが、{kind.label}は残っています。{words}")
+
+
+def tell_of_added_sheets(
+    request: SignedInRequest, before: Sequence[RecordVersion], records: Sequence[RecordVersion]
+) -> None:
+    for record in records:
+        if record not in before:
+            kind = kind_of(record)
+            messages.info(request, f"{REASONS[kind.code]}、{kind.label}を追加しました。続けて入力してください。")

@@ -90,7 +90,8 @@ def test_one_decision_discloses_one_part_withholds_another_and_says_that_a_third
     client_name = Held("依頼者の氏名", "交付を依頼した私人が分かるため。", ground())
     case = answered_request(Found("戸籍の交付申請書", 1, [seal]), Found("住民票の交付申請書", 1, [client_name]))
     remark = "窓口と郵送の申請書を調査しました。"
-    paper = issued_text(desk, case, kind="partial", reason=remark, **ABSENT)
+    as_released = {"reason": remark, "reason-group": []}  # today's page asks a 部分開示 for no reason of its own
+    paper = issued_text(desk, case, kind="partial", **as_released, **ABSENT)
     said = [seal.part, "第3号イ", client_name.part, "第1項第2号", "不存在", remark, *ABSENT.values()]
     assert [words for words in said if paper.count(words) != 1] == []
     outcome = case.outcomes.get()
@@ -109,7 +110,7 @@ def test_all_that_is_held_is_disclosed_and_a_changed_decision_starts_from_the_pa
 
 def test_a_part_that_is_not_held_needs_its_reason_and_a_result_that_can_say_it(desk):
     for typed, way_out in (
-        (ABSENT | {"kind": "full"}, "「部分開示」を選択"),
+        (ABSENT | {"kind": "full"}, "「部分開示」または「不開示」を選択"),
         (ABSENT | {"kind": "partial", "absent_reason": ""}, "保有していない理由"),
         (ABSENT | {"kind": "partial", "absent_part": ""}, "どの部分"),
         ({"kind": "absent", "reason": "廃棄したため。"}, "「保有していない部分」を入力"),

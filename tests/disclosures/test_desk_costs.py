@@ -62,7 +62,7 @@ def test_no_view_of_the_desk_takes_more_than_46_queries():
     def expected_event():
         return html.fromstring(shown(desk.clerk).text).find_class("btn-expected")[0].get("href")
 
-    send(kind="partial", **BLANKS)
+    send(kind="partial", reason="", **BLANKS)
     press(desk.clerk, handover_url(desk.clerk, case), **HANDED_OVER)
     receipt = next(url for _, term, url in shown(desk.clerk).context["bends"] if term.startswith("審査請求の受付"))
     press(desk.clerk, receipt, filed_on=TODAY, who="requester", claim="開示を求める。", grounds="理由がない。")

@@ -50,7 +50,7 @@ def a_telling(incident, actor=SYSTEM, letter=None, **more):
 def test_a_clerk_writes_down_the_letter_to_the_persons_before_the_act(incident):
     clerk = signed_in(Role.CLERK, incident.department)
     url = reverse("edit_tellings", args=[incident.pk])
-    typed = boxes(clerk, url) | {name: str(value) for name, value in values().items()}
+    typed = boxes(clerk, url) | {name: str(value) for name, value in values(note="電話でも謝罪").items()}
 
     def sent():
         return typed | {"letter": SimpleUploadedFile("謝罪文.pdf", LETTER)}
@@ -59,8 +59,7 @@ def test_a_clerk_writes_down_the_letter_to_the_persons_before_the_act(incident):
     telling = Telling.objects.get()
     assert (telling.persons, telling.asked, telling.letter.name) == (36, "パスワードの変更", "謝罪文.pdf")
     words = clerk.get(tab_url(incident, "tellings")).content.decode()
-    assert "謝罪文.pdf" in words
-    assert "36人" in words
+    assert [text for text in ("謝罪文.pdf", "36人", "電話でも謝罪") if text not in words] == []
     letter = reverse("download_file", args=[telling.letter_id])
     assert clerk.get(letter).status_code == 200
     assert signed_in(Role.CLERK).get(letter).status_code in (403, 404)

@@ -273,3 +273,17 @@ def test_a_comment_is_mended_by_any_field_of_its_cell():
     question = clerk.open(question_url(record, cell="period_from"))
     page = press(clerk, question, "修正を保存", period_to=str(LATER + timedelta(days=1)))
     assert "対応済" in cell(page, "period_from")
+
+
+def test_a_linkage_that_a_cell_adds_is_announced_and_its_end_is_asked(client):
+    answer_all(client, start(client, "outsourcing"))
+    record = made.edited(
+        Proposal.objects.get().records()[0], continues_from="", period_from="R30.1.1", period_to="R30.3.31"
+    )
+    clerk = clerk_of(record.proposal)
+    page = press(clerk, clerk.open(question_url(record, question="handover")), "保存", handover="line")
+    assert "電算結合記録票を追加しました" in page.response.text
+    (link,) = page.root.xpath("//*[@id='checks']//a[contains(@href, 'linkage_end')]/@href")
+    page = press(clerk, clerk.open(link), "保存", linkage_end="with_contract")
+    assert record.proposal.records()[1].linked_until.text == "R30.3.31"
+    assert "電算結合の終了" not in page.root.get_element_by_id("checks").text_content()

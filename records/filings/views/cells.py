@@ -18,7 +18,7 @@ from records.filings.links import sheet_url
 from records.filings.topics import CHANGE_DAY, CHOICE, column_of, find_topic
 from records.filings.views.base import cell_url, filing_url, go_to_cell, question_context
 from records.interview.duplicates import warn_of_duplicates
-from records.interview.warnings import warn_of_sentences, warn_of_spare_sheets
+from records.interview.warnings import tell_of_added_sheets, warn_of_sentences, warn_of_spare_sheets
 from records.models import CommentState, Proposal, RecordVersion, ReviewComment
 from records.proposals.views.base import PROPOSALS, DraftFormView, records_of
 from records.review.checks.running import Checked, check_file
@@ -84,6 +84,7 @@ def _save(request: SignedInRequest, asked: CellForm, before: list[RecordVersion]
     messages.success(request, "保存しました。" if is_changed else "変更はありません。")
     warn_of_sentences(request, remaining)
     records = asked.record.proposal.records()
+    tell_of_added_sheets(request, before, records)
     warn_of_duplicates(request, before, records)
     warn_of_spare_sheets(request, asked.record, records)
 

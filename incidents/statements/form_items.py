@@ -165,7 +165,8 @@ def _carried(report: Statement) -> list[StatementSection]:
 def _report_type(kind: str, earlier: Sequence[Statement]) -> str:
     first, later = REPORT_TYPES[kind]
     if earlier and (day := earlier[-1].left_on):
-        return f"{later}（前回の報告：{format_date(day)}の{_NAMES[earlier[-1].kind]}）"
+        name = "続報" if earlier[-1].is_interim_report else _NAMES[earlier[-1].kind]
+        return f"{later}（前回の報告：{format_date(day)}の{name}）"
     return first
 
 

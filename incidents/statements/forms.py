@@ -71,8 +71,9 @@ _HELP = {
     "events": "時系列で、1行に1つ入力します。",
 }
 _EVENTS_HELP = "1行に「日付 時刻 内容」。例：12月3日 午前10時 受信者から連絡"
+_MEASURES_HELP = "1行に1つ入力します。委員会への報告など、他の書類にも記載します。この書類だけの連絡は、入力しません。"
 _FACT_HELP = {
-    **dict.fromkeys(MEASURES, "1行に1つ入力します。"),
+    **dict.fromkeys(MEASURES, _MEASURES_HELP),
     **dict.fromkeys(EVENTS, _EVENTS_HELP),
 }
 _SHORT = {"basis", "report_type", "reporter", "heads", "occurred", "discovered", "finder", "contractor", "media"}
@@ -395,6 +396,8 @@ class CompleteStatementForm(ItemsForm, CountForm, OpenItemsForm, ChoicesForm):
             hint = f"{_FACT_HELP.get(section.key) or _HELP.get(section.key, '')}"
             is_public = section.key in ("cause", "persons") and is_published(self.statement.incident)
             hint += "公表内容の訂正が必要になります。" if is_public else ""
+        if is_fact and section.key in MEASURES and "再発防止" not in name:  # a letter heads them 今後の対応
+            name = f"再発防止策（{name}）"
         if self._is_letters_own(section):
             hint = "この通知文だけに記載します。"
         if is_fact and section.key == "secondary_damage":

@@ -358,7 +358,8 @@ class Walker:
         """The form with a text of its own in each box, today in each required date, and a choice where one is due."""
         values, texts = {}, {}
         for name, value in form.form_values():
-            values.setdefault(name, []).append(value)
+            if not name.endswith("-group"):  # as a program, which may fill boxes that no one choice asks for together
+                values.setdefault(name, []).append(value)
         given = {}
         for one in form.xpath(".//input[@type='radio' or @name='codes'][not(@disabled)] | .//option[@value!='']"):
             box = next(one.iterancestors("select"), one)

@@ -49,9 +49,10 @@ def test_the_desk_names_the_text_to_writer_and_approver_and_then_asks_for_a_new_
     url = desk.case.get_absolute_url()
     edit_layout("letter-decision-full", "{remarks}")
     assert WARNING not in desk.clerk.get(url).text
-    preview = press(desk.clerk, desk.case, reason=REMARK, preview="1")
+    as_released = {"reason": REMARK, "reason-group": []}
+    preview = press(desk.clerk, desk.case, **as_released, preview="1")
     assert f"入力した「{REMARK}」{WARNING}" in preview.text
-    assert press(desk.clerk, preview, **SUBMIT | BLANKS).status_code == 303
+    assert press(desk.clerk, preview, **SUBMIT | BLANKS | as_released).status_code == 303
     assert f"入力した「{REMARK}」{WARNING}" in desk.head.get(url).text
     edit_layout("letter-decision-full", "別紙のとおり", "{remarks}")
     assert f"入力した「{REMARK}」が、この下書きにありません" in desk.head.get(url).text

@@ -275,6 +275,11 @@ def test_an_open_item_of_a_final_report_is_not_called_under_investigation(people
     assert written(people[0], report, open_cause=None, follow_up_on="")["cause"] == ""
 
 
+def test_a_letter_says_that_its_next_steps_are_the_incidents_measures(people):
+    field = people[0].get(page("complete_statement", draft(leak(**WORDED), LETTER))).context["form"]["text_after"]
+    assert (field.label, "他の書類にも記載します" in field.help_text) == ("再発防止策（今後の対応）", True)
+
+
 def test_a_measure_that_is_done_needs_no_deadline(people):
     release = draft(leak(**WORDED), RELEASE)
     said = written(people[0], release, text_after="2人で確認する", measures_done_on=str(TODAY))

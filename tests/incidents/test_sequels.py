@@ -17,7 +17,18 @@ from incidents.statements.telling_lines import offered_line
 from tests.incidents.factories import answered, edited, sent
 from tests.incidents.test_audiences import FACTS, owed
 from tests.incidents.test_desk import TODAY, _people, leak
-from tests.incidents.test_entered_statements import FINAL, LETTER, PROMPT, RELEASE, called, draft, save, whole, written
+from tests.incidents.test_entered_statements import (
+    FINAL,
+    LETTER,
+    PROMPT,
+    RELEASE,
+    called,
+    draft,
+    save,
+    sent_off,
+    whole,
+    written,
+)
 from tests.incidents.test_statements import complete, drafted, issued, texts
 from tests.incidents.test_steps import listed
 from tests.wards import shared
@@ -67,6 +78,8 @@ def test_a_further_report_is_titled_so_and_warns_of_a_note_from_before_the_recov
     assert f"「{LOST}」は前回の報告のまま" in "".join(cautions_of(report))
     change("128名分", summary="一覧表を紛失した。")
     assert cautions_of(draft(incident, PROMPT)) == []
+    sent_off(draft(incident, PROMPT))
+    assert texts(draft(incident, FINAL))["report_type"].endswith("の続報）")
 
 
 def test_the_offered_lines_tell_a_second_report_and_a_second_letter_from_the_first(people):

@@ -46,13 +46,15 @@ class FileDuties(Files):
     is_computed, memo = True, code
     list_url: Any = reverse_lazy("personal_file_list", query={"duty": 1})
 
+    def probe(self) -> QuerySet:
+        return self.queryset.all()
+
+    def rows(self) -> QuerySet:
+        """Mostly none waits, and reading what a duty shows takes three times the SQL of counting."""
+        return duties.with_facts(self.queryset.all(), self.day).filter(duties.waiting(self.day))
+
     def read(self, rows: QuerySet) -> list[Owed]:
-        waiting = duties.with_facts(rows, self.day).filter(duties.waiting(self.day))
-        # Mostly none waits, and what a duty shows takes three times the SQL of finding it.
-        if not (keys := list(waiting.order_by().values_list("pk", flat=True))):
-            return []
-        found = duties.with_facts(PersonalFileVersion.objects.filter(pk__in=keys), self.day)
-        versions = super().read(with_duty_days(found, self.day))
+        versions = super().read(with_duty_days(rows, self.day))
         owed = [(version, duty) for version in versions if (duty := duties.judged(version, day=self.day)[1])]
         # What one cause has outdated is one task of the office's.
         for kind, source in ((DutyKind.RENAME, SectionNames), (DutyKind.CORRECT, TransferredNames)):

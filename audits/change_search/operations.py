@@ -8,7 +8,7 @@ from functools import cached_property
 from django.urls import reverse
 
 from audits.change_search.copies import former_texts
-from audits.change_search.field_changes import STATE, FieldChange, net_changes
+from audits.change_search.field_changes import STATE, FieldChange, indexed_fields, net_changes
 from audits.models import IndexedChange
 from audits.trail import display, registers
 from common.text import name_key
@@ -63,10 +63,18 @@ class _Record:
     def is_struck_out(self) -> bool:
         return [(change.label, change.after) for change in self.changes] == [_STRUCK_OUT]
 
+    @property
+    def is_only_shifted(self) -> bool:
+        """Whether it only made room in a list for another line."""
+        fields = indexed_fields(self.first.register)
+        names = {fields[change.label].name if change.label in fields else "" for change in self.changes}
+        return names == {"position"} and not self.first.is_creation
+
     def weight(self) -> tuple[bool, ...]:
         """The heaviest record names the operation."""
         return (
             not actions.is_accessory(self.main.action),
+            not self.is_only_shifted,
             self.has_moved and self.first.register == _PROPOSAL,
             self.is_found,
             self.has_moved,

@@ -7,6 +7,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 from datetime import date, timedelta
 from functools import reduce
+from itertools import takewhile
 from operator import or_
 from typing import NamedTuple
 
@@ -274,9 +275,12 @@ class Implies(Shape):
         denying = [row for row in rows if not getattr(row, self.field)]
         found: dict[Version, list[tuple[date, str, str]]] = defaultdict(list)
         for sign in self.signs:
-            for row, version, key, name in self._speakers(sign, denying, reading):
-                since = max(row.valid_from, version.valid_from)
-                if (said := sign.said_by(version)) and self.since <= since < (row.valid_to or date.max):
+            for row, versions, key, name in self._speakers(sign, denying, reading):
+                latest = max(row.valid_from, versions[-1].valid_from)
+                if (said := sign.said_by(versions[-1])) and self.since <= latest < (row.valid_to or date.max):
+                    # A change of another cell is no new start.
+                    saying = list(takewhile(sign.said_by, reversed(versions)))
+                    since = max(row.valid_from, saying[-1].valid_from, self.since)
                     found[row].append((since, f"{key} {said}", f"{name}{said}。"))
         for row, signs in found.items():
             days, facts, sentences = zip(*signs, strict=True)
@@ -285,14 +289,15 @@ class Implies(Shape):
 
     def _speakers(
         self, sign: Answer, rows: Sequence[Version], reading: Reading
-    ) -> Iterator[tuple[Version, Version, str, str]]:
-        """Each row with the version that may give `sign`, and the key and name of that."""
+    ) -> Iterator[tuple[Version, list[Version], str, str]]:
+        """Each row with the versions of an entry that may give `sign`, and the key and name of that."""
         if (source := sign.source) is None:
-            yield from ((row, row, "", "") for row in rows)
+            yield from ((row, [row], "", "") for row in rows)
             return
         for row, entries in zip(rows, reading.entries(source, rows, [sign.field]), strict=True):
-            lasting = [versions[-1] for versions in entries if sign.outlasts or not reading.is_over(versions[-1])]
-            yield from ((row, one, source.key(one), f"{source.named(one)}の") for one in lasting)
+            for versions in entries:
+                if sign.outlasts or not reading.is_over(versions[-1]):
+                    yield row, versions, source.key(versions[-1]), f"{source.named(versions[-1])}の"
 
 
 class Open(Shape):

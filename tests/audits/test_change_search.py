@@ -291,3 +291,12 @@ def test_an_operation_is_named_by_its_step_and_not_by_what_the_step_saves_on_its
         for number, (action, model) in enumerate(pairs)
     ]
     assert Operation(rows, len(rows), [], {}).act.action == pressed
+
+
+def test_lines_that_only_made_room_do_not_name_the_operation():
+    saves = [("refresh_minutes", ["順", "7", "2"]), ("edit_utterance", ["発言", "前の文", "後の文"])]
+    rows = [
+        IndexedChange(sequence=key, action=action, register="councils.utterance", record=key, changes=[change])
+        for key, (action, change) in enumerate(saves)
+    ]
+    assert Operation(rows, len(rows), [], {}).act.action == "edit_utterance"

@@ -145,7 +145,7 @@ def test_a_consultation_goes_over_two_meetings_to_its_published_opinion_with_not
     assert browser(w.clerk).get(opinion.get_absolute_url()).status_code == 404
     assert letter_tasks(w.secretary) == ["council_letter_drafts"]
     page = press(visitor, page, "記録", confirmed_on=str(TODAY))
-    assert "前回は、見本第7号" in page.response.text
+    assert "最後に使用した番号は、見本第7号" in page.response.text
     page = approve_and_issue(page, "見本第8号")
     notice = Notice.objects.get(user=w.clerk, text__contains="答申書")
     assert CONDITIONS in browser(w.clerk).get(notice.url).text

@@ -220,7 +220,7 @@ def test_the_last_number_is_shown_only_if_somebody_typed_it(meeting, secretary, 
     convene_meeting(meeting_of(meeting.term, day(10), place="会議室"), document_number=typed, actor=SYSTEM)
     told(meeting)
     page = Visitor(secretary).open(meeting.get_absolute_url())
-    assert (f"前回は、{typed}" in page.response.text) == shown
+    assert (f"最後に使用した番号は、{typed}" in page.response.text) == shown
     assert page.root.xpath("//input[@name='document_number']/@value") == []
 
 

@@ -359,9 +359,9 @@ def test_the_purposes_of_a_department_that_is_gone_are_found_under_its_successor
 
 def test_the_empty_number_has_the_last_one_beside_it(desk):
     other = answered_request()
-    assert "前回は、" not in desk.clerk.get(other.get_absolute_url()).text
+    assert "最後に使用した番号は、" not in desk.clerk.get(other.get_absolute_url()).text
     press(desk.clerk, desk.case, **SUBMIT, **BLANKS, kind="full")
-    assert "前回は、8総第1号" in desk.clerk.get(other.get_absolute_url()).text
+    assert "最後に使用した番号は、8総第1号" in desk.clerk.get(other.get_absolute_url()).text
 
 
 def test_the_approval_of_a_decision_is_due_no_later_than_the_decision(desk):

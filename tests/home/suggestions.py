@@ -62,7 +62,7 @@ def sheet_of(page):
 def review(visitor, title, item):
     page = open_task(visitor, title)
     assert (item in sheet_of(page), sheet_of(page).count(MARK)) == (True, 1)
-    assert "指摘なし" in page.root.xpath("string(//main)")
+    assert [finding.words.count(item) for finding in page.response.context["filing"].findings] == [1]
     page = visitor.press(page, page.root.xpath("//button[@name='cell'][@value='items']")[0])
     page = press(visitor, page, "コメントを保存", {"comment": "はがきの作成には不要です。"})
     visitor.press(page, page.root.xpath("//button[@value='return']")[0])

@@ -63,6 +63,17 @@ def test_sensitive_data_outlasts_its_provision_until_the_activity_has_declared_i
     assert "implies-sensitive-activity" not in codes(ward, MAY)
 
 
+def test_a_change_of_another_cell_does_not_restart_an_open_misfit(ward):
+    def since():
+        found = queries.of_departments(None, MAY, SYSTEM)
+        return [misfit.since for misfit in found if misfit.rule.code == "implies-sensitive-activity"]
+
+    record = in_force(ward, PROVISION, sensitive_data="yes")
+    (began,) = since()
+    plans.change(ward, record, MARCH, purpose="別の目的")
+    assert since() == [began]
+
+
 def test_the_provider_hears_of_each_change_of_a_uses_period(ward):
     draft = sheet(ward, OUT_OF_PURPOSE)
     provider = person(Role.CLERK, draft.providing_department)

@@ -168,7 +168,7 @@ def test_all_facts_are_kept_and_shown(office, incident):
     assert edited(office, incident, **facts).status_code == 303
     assert (incident.is_encrypted, incident.loss_record_kept, incident.has_my_number) == (False, True, None)
     words = office.get(tab_url(incident, "facts")).content.decode()
-    for shown in ("メール（CCに設定）", "他の情報との照合により識別できる", "迷惑メールのおそれ", "R6.6.1"):
+    for shown in ("メール（CCに設定）", "他の情報との照合により識別できる", "迷惑メールのおそれ", "令和6年6月1日"):
         assert shown in words
 
 

@@ -8,7 +8,7 @@ from django.db.models import Q
 from common.validators import reason_text
 from history.models import TrackedModel, TrackedQuerySet
 from organization.models import User
-from records.models.about import AboutPart, at_most_one
+from records.models.about import COLUMNS, AboutPart, at_most_one
 from records.models.proposals import Proposal
 from registry.cells.states import CommentState as CommentState  # its first home
 
@@ -23,6 +23,11 @@ class CommentQuerySet(TrackedQuerySet):
     def with_subjects(self) -> Self:
         """With all that a line says of them, in one statement."""
         return self.exclude(text="").select_related(*self.model.SUBJECTS, "written_by")
+
+    def with_named_subjects(self) -> Self:
+        """The same with only the names of their sheets, for a page that has read the sheets itself."""
+        own = [field.name for field in self.model._meta.concrete_fields]
+        return self.with_subjects().only(*own, *(f"{sheet}__activity_name" for sheet in COLUMNS))
 
 
 class ReviewComment(AboutPart, TrackedModel):

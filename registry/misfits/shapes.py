@@ -167,6 +167,7 @@ class AmongAlsoAdded(Among):
         dropped = {breach.row: breach for breach in self._dropped(rows, found)}
         yield from dropped.values()
         recent = [row for row in rows if row not in dropped and row.valid_from > reading.day - self.recent]
+        recent = [row for row in recent if row not in reading.pending or row.replaces_id]  # a new entry adds nothing
         added = self._added(recent, reading) if recent else {}
         for row, entries in zip(rows, found, strict=True):
             for source in (versions[-1] for versions in entries if row in added):

@@ -57,7 +57,7 @@ class FilingView(StepView):
 
     @cached_property
     def comments(self) -> list[ReviewComment]:
-        return list(self.proposal.comments.with_subjects())
+        return list(self.proposal.comments.with_named_subjects())
 
     @cached_property
     def checks(self) -> Checks:

@@ -34,7 +34,8 @@ def _of_releases(incidents: QuerySet[Incident]) -> Iterator[tuple[date, int, str
 
 
 def _postings(incidents: QuerySet[Incident], path: str) -> QuerySet:
-    papers: QuerySet = Statement.objects.filter(posting__isnull=False, **{f"{path}__in": incidents.values("pk")})
+    posted = Statement.objects.filter(posting__isnull=False, **{f"{path}__in": incidents.values("pk")})
+    papers: QuerySet = posted.with_dispatch()
     same = Q(incident=OuterRef("about")) | Q(joint__incident=OuterRef("about"))
     earlier = Statement.objects.sent().filter(same, kind=StatementKind.PRESS_RELEASE, pk__lt=OuterRef("pk"))
     replacing = StatementSection.objects.filter(statement=OuterRef("pk"), key="replaces", is_removed=False)
@@ -43,5 +44,5 @@ def _postings(incidents: QuerySet[Incident], path: str) -> QuerySet:
         "is_sequel": Exists(earlier),
         "is_posted": Exists(posted_releases().filter(pk=OuterRef("pk"))),
     }
-    papers = papers.with_dispatch().annotate(about=F(path)).annotate(**marks).order_by()
+    papers = papers.annotate(about=F(path)).annotate(**marks).order_by()
     return papers.values_list("about", f"{path}__published_on", "sending_day", "posting__posted_on", *marks)

@@ -29,6 +29,13 @@ _STRUCK_OUT = ("取消し", "はい")
 Formers = Mapping[int, Mapping[str, str]]  # by the sequence of a version's first row
 
 
+def _only_shifts(row: IndexedChange) -> bool:
+    """Return whether it only made room in a list for another line."""
+    fields = indexed_fields(row.register)
+    names = {fields[label].name if label in fields else "" for label, _, _ in row.changes}
+    return names == {"position"} and not row.is_creation
+
+
 @dataclass
 class _Record:
     """The rows that an operation wrote about one record."""
@@ -44,7 +51,7 @@ class _Record:
     @property
     def main(self) -> IndexedChange:
         """A step often saves its form first."""
-        own = [row for row in self.rows if not actions.is_accessory(row.action)] or self.rows
+        own = [row for row in self.rows if not (actions.is_accessory(row.action) or _only_shifts(row))] or self.rows
         return next((row for row in own if not actions.only_saves(row.action)), own[0])
 
     @cached_property
@@ -63,18 +70,11 @@ class _Record:
     def is_struck_out(self) -> bool:
         return [(change.label, change.after) for change in self.changes] == [_STRUCK_OUT]
 
-    @property
-    def is_only_shifted(self) -> bool:
-        """Whether it only made room in a list for another line."""
-        fields = indexed_fields(self.first.register)
-        names = {fields[change.label].name if change.label in fields else "" for change in self.changes}
-        return names == {"position"} and not self.first.is_creation
-
     def weight(self) -> tuple[bool, ...]:
         """The heaviest record names the operation."""
         return (
             not actions.is_accessory(self.main.action),
-            not self.is_only_shifted,
+            not _only_shifts(self.main),
             self.has_moved and self.first.register == _PROPOSAL,
             self.is_found,
             self.has_moved,

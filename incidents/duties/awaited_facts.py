@@ -1,13 +1,12 @@
 """What a department's home asks while a head is 確認中. It is read in the query of the incidents themselves."""
 
 from datetime import date, timedelta
-from typing import Any
 
 from django.db.models import Exists, OuterRef, QuerySet, Subquery
 
 from common.leaks import BY_CODE, PROMPT_DAYS
 from incidents.duties.asking import knowing
-from incidents.models import DutyAnswer, DutyReply, IncidentStatus, TimelineEvent
+from incidents.models import DutyAnswer, DutyReply, Incident, IncidentStatus, TimelineEvent
 
 
 def with_awaited_facts(incidents: QuerySet) -> QuerySet:
@@ -23,15 +22,19 @@ def with_awaited_facts(incidents: QuerySet) -> QuerySet:
     )
 
 
-def awaited_words(incident: Any) -> str:
+def awaited_words(incident: Incident) -> str:
     """Return nothing while the office has yet to read the department's answer."""
-    if incident.status != IncidentStatus.OPEN or not incident.first_unknown or incident.has_sent_facts:
+    facts = vars(incident)
+    if incident.status != IncidentStatus.OPEN or not facts["first_unknown"] or facts["has_sent_facts"]:
         return ""
-    return f"確認中の要件：{BY_CODE[incident.first_unknown].words}{'など' if incident.second_unknown else ''}"
+    more = "など" if facts["second_unknown"] else ""
+    return f"確認中の要件：{BY_CODE[facts['first_unknown']].words}{more}"
 
 
-def awaited_by(incident: Any) -> date | None:
+def awaited_by(incident: Incident) -> date | None:
     """Return the last day of the 速報, unless another head has made that owed already."""
     known = knowing(incident)
     first = known.reportable_on or known.day
-    return first + timedelta(days=PROMPT_DAYS[-1] - 1) if first and not incident.has_found_head else None
+    if first is None or vars(incident)["has_found_head"]:
+        return None
+    return first + timedelta(days=PROMPT_DAYS[-1] - 1)

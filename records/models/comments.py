@@ -25,7 +25,7 @@ class CommentQuerySet(TrackedQuerySet):
         return self.exclude(text="").select_related(*self.model.SUBJECTS, "written_by")
 
     def with_named_subjects(self) -> Self:
-        """The same with only the names of their sheets, for a page that has read the sheets itself."""
+        """Read only the names of their sheets, for a page that has read the sheets itself."""
         own = [field.name for field in self.model._meta.concrete_fields]
         return self.with_subjects().only(*own, *(f"{sheet}__activity_name" for sheet in COLUMNS))
 

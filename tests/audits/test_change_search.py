@@ -294,9 +294,9 @@ def test_an_operation_is_named_by_its_step_and_not_by_what_the_step_saves_on_its
 
 
 def test_lines_that_only_made_room_do_not_name_the_operation():
-    saves = [("refresh_minutes", ["順", "7", "2"]), ("edit_utterance", ["発言", "前の文", "後の文"])]
+    shift, edit = ("refresh_minutes", ["順", "7", "2"]), ("edit_utterance", ["発言", "前の文", "後の文"])
     rows = [
-        IndexedChange(sequence=key, action=action, register="councils.utterance", record=key, changes=[change])
-        for key, (action, change) in enumerate(saves)
+        IndexedChange(sequence=key, action=action, register="councils.utterance", record=record, changes=[change])
+        for key, (record, (action, change)) in enumerate([(1, shift), (2, edit), (2, shift)])
     ]
     assert Operation(rows, len(rows), [], {}).act.action == "edit_utterance"

@@ -23,7 +23,7 @@ def last_number_note(desk: str, organ: str) -> str:
     last = used.select_related("key").order_by("paper_day", "pk").last()
     if last is None:
         return ""
-    return f"最後に使用した番号は、{last.shown_number}（{format_date(last.paper_day)}）です。"
+    return f"{organ}の書類で最後に使用した番号は、{last.shown_number}（{format_date(last.paper_day)}）です。"
 
 
 def show_last_number(form: forms.BaseForm, name: str, kind: PaperKind, row: Model) -> None:

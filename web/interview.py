@@ -78,6 +78,11 @@ class Block:
     is_alone: bool = False
 
     @property
+    def folded_names(self) -> list[str]:
+        """A link that names one of these opens the fold."""
+        return [field.name for field in self.more]
+
+    @property
     def has_more(self) -> bool:
         """Whether a folded field has a value or an error."""
         return any(one.errors or (one.value() and str(one.value()).strip()) for one in self.more)

@@ -1,8 +1,9 @@
 """A 電算結合 that is filed with the contract for the same service."""
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
+from datetime import date
 
-from records.models import LinkageVersion, RecordVersion
+from records.models import LinkageVersion, OutsourcingVersion, RecordVersion
 from records.sheets import sharing
 from records.sheets.kinds import kind_of
 
@@ -16,3 +17,16 @@ def may_end_a_linkage(contract: RecordVersion, records: Sequence[RecordVersion])
     """Return whether the contract has a last day that its linkage lacks."""
     has_end = kind_of(contract).period(contract)[1] is not None
     return has_end and any(linkage.linked_until.is_blank for linkage in linkages_beside(contract, records))
+
+
+def outlasting_linkages(records: Sequence[RecordVersion]) -> Iterator[tuple[LinkageVersion, date]]:
+    """Yield each linkage without a last day, and that of its contract, until the clerk has said which is meant.
+
+    The question is on one of the contract's pages, to which a linkage that is added later does not lead back.
+    """
+    for contract in records:
+        if isinstance(contract, OutsourcingVersion) and contract.answers and not contract.answers.get("linkage_end"):
+            last_day = contract.period_to.end
+            for linkage in linkages_beside(contract, records):
+                if last_day and linkage.linked_until.is_blank:
+                    yield linkage, last_day

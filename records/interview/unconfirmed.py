@@ -8,7 +8,6 @@ from typing import NamedTuple
 from common.values import counts
 from records.filings.links import question_url
 from records.interview import stored
-from records.interview.linked_contracts import may_end_a_linkage
 from records.interview.script import pages_of
 from records.models import RecordVersion
 from records.sheets.data_categories import FIELDS as CATEGORIES
@@ -57,8 +56,6 @@ def unconfirmed_of(record: RecordVersion, records: Sequence[RecordVersion]) -> l
             typed = question.own_words(answer)
             own |= {typed, question.own_line(answer)}
             is_skipped = question.optional and record.answers and not answer and question.may_call_for_more(records)
-            if question.when == "linked_contract":  # a sheet that is added later does not lead back to its page
-                is_skipped = record.answers and not answer and may_end_a_linkage(record, records)
             if is_skipped or stored.UNCONFIRMED in answer or says_unknown(typed):
                 url = question_url(record, question=question.key)
                 found.append(Unconfirmed(question.label, question.check, url, page.slug))

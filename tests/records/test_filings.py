@@ -283,7 +283,12 @@ def test_a_linkage_that_a_cell_adds_is_announced_and_its_end_is_asked(client):
     clerk = clerk_of(record.proposal)
     page = press(clerk, clerk.open(question_url(record, question="handover")), "保存", handover="line")
     assert "電算結合記録票を追加しました" in page.response.text
-    (link,) = page.root.xpath("//*[@id='checks']//a[contains(@href, 'linkage_end')]/@href")
-    page = press(clerk, clerk.open(link), "保存", linkage_end="with_contract")
-    assert record.proposal.records()[1].linked_until.text == "R30.3.31"
-    assert "電算結合の終了" not in page.root.get_element_by_id("checks").text_content()
+    linkage = record.proposal.records()[1]
+    assert (
+        "電算結合の末日がありません"
+        in clerk.open(sheet_url(linkage)).root.get_element_by_id("cell-linked_on").text_content()
+    )
+    question = clerk.open(question_url(linkage, field="linked_until"))
+    assert question.root.xpath("//details[@open]//*[@name='linked_until']")
+    page = press(clerk, question, "保存", linked_until="R30.3.31")
+    assert "電算結合の末日がありません" not in page.response.text

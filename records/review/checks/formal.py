@@ -9,6 +9,7 @@ from dataclasses import dataclass
 
 from common.wareki import format_date
 from history.errors import DomainError
+from records.interview.linked_contracts import outlasting_linkages
 from records.models import ActGround, Ground, OutOfPurposeUseVersion, RecordVersion
 from records.models.parts import WithPeriod
 from records.proposals.late_filings import MARK, late_filing
@@ -77,9 +78,13 @@ def _criteria_open(reading: Reading) -> Finding | None:
 
 
 def _remarked(reading: Reading) -> Finding | None:
-    return _of_spots(
-        Spot(one, words, field_of_problem(one, words)) for one in reading.records for words in remarks(one)
-    )
+    spots = [
+        Spot(record, words, field_of_problem(record, words)) for record in reading.records for words in remarks(record)
+    ]
+    for linkage, last_day in outlasting_linkages(reading.records):
+        words = f"外部委託は{format_date(last_day)}に終了しますが、電算結合の末日がありません。"
+        spots.append(Spot(linkage, f"{words}併せて終了するときは、末日を入力してください。", "linked_until"))
+    return _of_spots(spots)
 
 
 def _registered(reading: Reading) -> Finding | None:

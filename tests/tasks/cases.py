@@ -22,6 +22,7 @@ from incidents.publication.services.publishing import decide_publication, publis
 from incidents.publication.services.yearly_tables import publish_yearly_table
 from incidents.spreading.services import spread_answers
 from incidents.statements.services import draft_statement
+from incidents.timeline.services import send_new_facts
 from organization.models import Role
 from records.models import Party
 from records.review.services import inquiries
@@ -303,6 +304,11 @@ def timeline_entered(w):
     Visitor(w.clerk).client.post(reverse("edit_timeline", args=[w.incident.pk]), typed)
 
 
+@start(incidents.accepted)
+def new_fact_sent(w):
+    send_new_facts(w.incident, found_on=DAY, text="別の宛先にも送付していた。", on=DAY, actor=w.clerk)
+
+
 @start(incidents.answered)
 def closed_with_a_measure(w):
     close_incident(w.incident, measures="2人で確認する。", due_on=DAY, on=DAY, actor=w.office)
@@ -350,7 +356,7 @@ INCIDENTS = [
     Case(
         "incidents.UpdatesOwed", release_outdated, "office", press=["行わないことに決定"], typed={"audience": "press"}
     ),
-    Case("incidents.NewFactsToReview", timeline_entered, "office"),
+    Case("incidents.NewFactsToReview", new_fact_sent, "office"),
     Case("incidents.IncidentsToClose", ready_to_close, "office"),
     Case("incidents.DraftsLeft", closed_with_a_draft, "office"),
     Case("incidents.UpdatesOwed", publication_outdated, "office"),

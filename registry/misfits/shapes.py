@@ -21,7 +21,7 @@ from registry.misfits.sources import NOTICE, Entries, Reading, Source, Version
 
 _BETWEEN = re.compile(r"[\s、。.,;:・/()「」【】]+|および|及び|ならびに|並びに|または|又は")
 # A list's own number, as in 「1氏名2住所」. That of 「下4桁」 or 「第3号」 belongs to its item.
-_NUMBER = re.compile(r"\d+(?![\d桁歳号級回種類次親]|年[度生間分]|[かヶカ]月)")
+_NUMBER = re.compile(r"(?<![第上下\d])\d+")
 _BRACKET = re.compile(r"\([^()]*\)")
 _ETC = re.compile("(?:等|など)$")
 

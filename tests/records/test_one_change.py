@@ -151,9 +151,9 @@ def test_a_finding_that_the_change_causes_is_shown():
 
 
 def test_an_added_item_that_the_activity_lacks_is_a_finding():
-    activity = registered_activity(made.section("収納課"), items="1氏名、2電話番号", number_as_printed="9004-07")
+    activity = registered_activity(made.section("収納課"), items="1氏名、2電話番号、3親族", number_as_printed="9004-07")
     record = running(items="氏名、年齢", activity_number="9004-07", activity_name=activity.name)
-    draft, sheet = change(record, "items", items="1氏名、2年齢、3電話番号、4口座番号の下4桁", **CATEGORIES)
+    draft, sheet = change(record, "items", items="1氏名、2年齢、3電話番号、4口座番号の下4桁、5親族", **CATEGORIES)
     assert "変更で追加した「口座番号の下4桁」が、" in words_of(sheet.root.xpath("//*[@data-foreseen]")[0])
     (widened,) = accept(draft.proposal)
     later, sheet = change(widened, "work", SOON + timedelta(days=7), work="別の作業")
@@ -167,7 +167,9 @@ def test_an_added_item_that_the_activity_lacks_is_a_finding():
         return [misfit.remedies[0].url for misfit in found if misfit.rule.code.startswith("among-items")]
 
     assert owed() == [reverse("revise_activity", args=[activity.pk])]
-    register_activity(submitted_change_of(activity, items="氏名、電話番号、口座番号の下4桁"), on=SOON, actor=SYSTEM)
+    register_activity(
+        submitted_change_of(activity, items="氏名、電話番号、親族、口座番号の下4桁"), on=SOON, actor=SYSTEM
+    )
     assert owed() == []
 
 

@@ -86,6 +86,8 @@ class Statement(Dispatched, CountedSaves, SealableRow, FrozenOnceIssued):
     # Of a leak report: to which law's; both may be owed.
     law = models.CharField("法律", max_length=8, choices=Law, blank=True)
     is_voluntary = models.BooleanField("任意の報告", default=False, editable=False)
+    # A 続報 to the Commission that is no 確報. It has the kind and the form of a 速報.
+    is_interim_report = models.BooleanField("確報の前の続報", default=False, editable=False)
     # False in a paper of an earlier release, which keeps its wider line spacing.
     has_particulars = models.BooleanField("詳細の記載", default=False, editable=False)
     # Which default wording the `drafted` texts of a draft are in. The upgrade brings it to WORDING_EDITION.
@@ -145,11 +147,6 @@ class Statement(Dispatched, CountedSaves, SealableRow, FrozenOnceIssued):
     def __str__(self) -> str:
         """The trail's index keeps this in clear."""
         return self.get_kind_display() if self.key_id else self.title
-
-    @property
-    def is_interim_report(self) -> bool:
-        """Whether it is a 続報 to the Commission that is no 確報. It has the kind and the form of a 速報."""
-        return self.kind == StatementKind.PROMPT and SEQUEL_MARK in self.title
 
     @property
     def kind_name(self) -> str:

@@ -119,6 +119,7 @@ def compose_statement(
     row.title, row.issuer = head["title"], head["issuer"]
     if not others and sequels.is_sequel(row):
         row.title = sequels.sequel_title(row.title)
+        row.is_interim_report = kind == StatementKind.PROMPT
     if has_letterhead(row):
         row.seal, row.receipt_number = NO_SEAL, incident.receipt_number
     return row
@@ -426,6 +427,7 @@ def draft_correction(old: Statement, sentence: str, on: date, actor: Actor) -> S
     kept = {name: getattr(old, name) for name in ("incident", "kind", "law", "issuer", "seal", "receipt_number")}
     row = Statement(**kept, title=old.title.removesuffix("（訂正）")[:196] + "（訂正）", paper_day=on, token=uuid4())
     row.is_voluntary = old.is_voluntary
+    row.is_interim_report = old.is_interim_report
     row.has_particulars = old.has_particulars
     row.wording_edition = WORDING_EDITION
     if old.issuer == form_items.signer(old):

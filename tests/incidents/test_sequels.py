@@ -78,7 +78,10 @@ def test_a_further_report_is_titled_so_and_warns_of_a_note_from_before_the_recov
     assert f"「{LOST}」は前回の報告のまま" in "".join(cautions_of(report))
     change("128名分", summary="一覧表を紛失した。")
     assert cautions_of(draft(incident, PROMPT)) == []
-    sent_off(draft(incident, PROMPT))
+    retitled = draft(incident, PROMPT)
+    retitled.title = "回収の報告"
+    retitled.save_as(SYSTEM, action="edit_statement")
+    sent_off(retitled)
     assert texts(draft(incident, FINAL))["report_type"].endswith("の続報）")
 
 

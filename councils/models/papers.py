@@ -38,6 +38,8 @@ class MeetingPaper(CountedSaves, OfMeeting, TrackedModel):
     file = models.ForeignKey(StoredFile, models.PROTECT, null=True, blank=True, related_name="+", verbose_name="PDF")
     # It is printed from its item's proposal (councils.papers.filing_summary), before that proposal's own `paper`.
     is_from_filing = models.BooleanField("案件から作成", default=False, editable=False)
+    # False in a paper of an earlier release, whose packet must print as it was heard.
+    lists_changes = models.BooleanField("変更した項目の記載", default=False, editable=False)
     addition = models.TextField("所管課の補足", blank=True, default="", validators=[long_text])
     is_ready = models.BooleanField("確定", default=False)  # of a text or PDF; a file's paper is ready with its file
     on_desk = models.BooleanField("机上配布", default=False)

@@ -9,9 +9,12 @@ from councils.agenda.agenda import fullwidth
 from councils.models import MeetingPaper
 from printing.marks import added_items, removed_items
 from records.models import RecordVersion
+from records.models.grounds import SensitiveData
 from records.papers.changed_sheets import reason_of
 from records.register.superseded import filed_against
 from records.review.comparing import text_of
+from records.sheets.data_categories import FIELDS as CATEGORIES
+from records.sheets.data_categories import UNCONFIRMED
 from records.sheets.kinds import kind_of
 from records.sheets.values import written
 
@@ -31,7 +34,7 @@ def summary_text(paper: MeetingPaper) -> str:
     if paper.item.point:
         sections.append(("諮問する論点", paper.item.point))
     for record in _records(paper):
-        sections.append((f"{kind_of(record).short}の{record.event}", _facts(record)))
+        sections.append((f"{kind_of(record).short}の{record.event}", _facts(record, paper)))
     if paper.addition.strip():
         sections.append(("補足", paper.addition))
     return "\n".join(f"{fullwidth(number)}　{heading}\n{text}" for number, (heading, text) in enumerate(sections, 1))
@@ -42,7 +45,7 @@ def _records(paper: MeetingPaper) -> Sequence[RecordVersion]:
     return proposal.records() if proposal else []
 
 
-def _facts(record: RecordVersion) -> str:
+def _facts(record: RecordVersion, paper: MeetingPaper) -> str:
     facts = {
         "業務": record.activity_name,
         "件名": getattr(record, "subject", ""),
@@ -51,19 +54,18 @@ def _facts(record: RecordVersion) -> str:
         "目的": record.purpose,
         f"{record.event}の時期": _time(record),
         f"{record.event}の理由": reason_of(record),
-        **_changed_items(record),
     }
+    is_change = record.is_change and not record.is_end
+    if is_change and paper.lists_changes and (before := filed_against(record)):
+        facts |= _changed_items(before, record) | _changed_categories(before, record)
     lines = [f"・{label}：{text.strip()}" for label, text in facts.items() if text.strip()]
-    if record.is_change and not record.is_end:
+    if is_change:
         lines.append(f"※変更箇所は、{kind_of(record).label}に太字と下線で示します。")
     return "\n".join(lines)
 
 
-def _changed_items(record: RecordVersion) -> dict[str, str]:
+def _changed_items(before: RecordVersion, record: RecordVersion) -> dict[str, str]:
     """What a change takes out leaves no mark on its sheet. Named alone, it would read as the whole change."""
-    before = filed_against(record) if record.is_change and not record.is_end else None
-    if before is None:
-        return {}
     kind = kind_of(record)
     lines = {}
     for name in kind.editable:
@@ -72,6 +74,17 @@ def _changed_items(record: RecordVersion) -> dict[str, str]:
             former = text_of(before, name)
             lines[f"「{kind.label_of(name)}」に追加"] = "、".join(added_items(text, former))
             lines[f"「{kind.label_of(name)}」から削除"] = "、".join(removed_items(text, former))
+    return lines
+
+
+def _changed_categories(before: RecordVersion, record: RecordVersion) -> dict[str, str]:
+    """No sheet prints them. A first answer of 含まない changes nothing that the council has heard."""
+    lines = {}
+    for name in CATEGORIES:
+        text = text_of(record, name)
+        former = text_of(before, name)
+        if text and text != (former or SensitiveData.NO.label):
+            lines[kind_of(record).label_of(name)] = f"{text}（変更前：{former or UNCONFIRMED}）"
     return lines
 
 

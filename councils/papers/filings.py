@@ -34,7 +34,8 @@ def add_filing_papers(item: AgendaItem, *, actor: Actor) -> list[MeetingPaper]:
         first = add_paper(item, title=item.title, is_ready=True, actor=actor)
         added.append(first)
     earlier = MeetingPaper.objects.filter(item__proposal=proposal, is_from_filing=True).order_by("pk").last()
-    first.store_as(actor, action="add_meeting_paper", is_from_filing=True, addition=earlier.addition if earlier else "")
+    addition = earlier.addition if earlier else ""
+    first.store_as(actor, action="add_meeting_paper", is_from_filing=True, lists_changes=True, addition=addition)
     if not is_packet_settled(meeting):
         words = f"の{meeting}の資料を作成しました。資料一式が確定するまで、「会議資料に補足する」で書き足せます。"
         tell_department(proposal, words, actor=actor)

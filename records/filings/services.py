@@ -89,9 +89,11 @@ def revise_cell(
 
 
 def change_title(record: RecordVersion) -> str:
-    """The title of a proposal for several sheets would name more than this change holds."""
+    """The title of a proposal for several sheets, or one typed for an earlier change, would name something else."""
     title = getattr(record, "subject", "")
     if not title:
-        is_alone = len(record.proposal.records()) == 1
-        title = record.proposal.title if is_alone else f"{record}に係る{kind_of(record).short}"
+        proposal = record.proposal
+        names_a_change = record.is_change and not proposal.title.endswith(CHANGE_SUFFIX)
+        fits = not names_a_change and len(proposal.records()) == 1
+        title = proposal.title if fits else f"{record}に係る{kind_of(record).short}"
     return title.removesuffix(CHANGE_SUFFIX)[: 200 - len(CHANGE_SUFFIX)] + CHANGE_SUFFIX

@@ -12,6 +12,7 @@ from councils.agenda.services.agenda import edit_agenda_item, put_on_agenda
 from councils.meetings.services.outcomes import record_outcome
 from councils.models import BlockKind, Result
 from councils.papers.dates import in_paper_style
+from councils.papers.filing_summary import summary_text
 from councils.papers.filings import add_filing_papers
 from councils.papers.packet import print_packet
 from councils.papers.packet_contents import is_outdated
@@ -20,7 +21,7 @@ from history.writing import SYSTEM
 from notices.models import Notice
 from organization.models import Role
 from records.register.services.amending import revise_record
-from records.sheets.kinds import OUT_OF_PURPOSE
+from records.sheets.kinds import OUT_OF_PURPOSE, OUTSOURCING
 from records.states import Status
 from tests.councils.sittings import adjourned, sitting
 from tests.organization.factories import person
@@ -94,6 +95,24 @@ def test_the_second_packet_has_the_reason_and_the_marks_and_the_first_stays(meet
     assert "特定するため" not in bold
     assert pages(adjourned(later))[1:] == [summary, sheet]
     assert pages(meeting) == first
+
+
+def test_a_change_lists_what_no_sheet_marks_but_not_in_a_paper_of_an_earlier_release(meeting):
+    values = {"items": "氏名、年齢", "sensitive_data": "no", "number_data": "", "period_from": "R9.4.1"}
+    proposal = accepted_under_the_act(draft(OUTSOURCING, **values, period_to="R10.3.31", continues_from=""))
+    asked = {"title": "項目の追加", "reason": REASON, "starts_on": date(2027, 4, 1)}
+    change = revise_record(the_record(proposal), **asked, token=token(), actor=person(Role.CLERK, proposal.department))
+    edited(the_record(change), items="氏名、病歴", sensitive_data="yes", number_data="none")
+    paper = listed(meeting, accepted_under_the_act(change)).papers.get()
+    lines = [
+        "・「取り扱う個人情報」に追加：病歴",
+        "・「取り扱う個人情報」から削除：年齢",
+        "・要配慮個人情報：含む（変更前：含まない）",
+    ]
+    present = summary_text(paper).splitlines()
+    assert present[-4:-1] == lines
+    paper.lists_changes = False
+    assert summary_text(paper).splitlines() == [line for line in present if line not in lines]
 
 
 def test_the_department_adds_to_the_paper_until_the_packet_is_settled(meeting, client):

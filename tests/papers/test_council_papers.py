@@ -132,7 +132,7 @@ PAPER = Fields(
     left_out={"the packet stamps it on the page": "is_ready on_desk", "the 次第 lists the paper there": "meeting item"},
     steers={
         "it is bound in place of this sheet": "paper file",
-        "the proposal gives the text": "is_from_filing addition",
+        "the proposal gives the text": "is_from_filing lists_changes addition",
     },
 )
 MINUTES = Fields(

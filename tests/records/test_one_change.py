@@ -9,13 +9,13 @@ from django.utils import timezone
 from lxml import html
 
 from common.wareki import PartialDate, format_date
-from councils.papers import filing_summary
 from history.writing import SYSTEM
 from organization.models import Role
 from printing.models import SheetLayout
 from records.contracts.services import renewals
 from records.contracts.services.partners import create_partner
 from records.filings.links import question_url
+from records.filings.services import change_title
 from records.models import OutsourcingVersion
 from records.papers import packet
 from records.proposals.presenting import sheet_fragment
@@ -122,9 +122,6 @@ def test_one_more_item_leaves_the_period_and_folds_the_earlier_findings():
     assert "令和5年6月1日以降継続" in cell(sheet, "period_from")
     assert [finding.name for finding in sheet.response.context["filing"].findings] == []
     assert sheet.root.xpath("//details[@id='earlier-findings'][not(@open)]//li")
-    assert "・「取り扱う個人情報」に追加：電話番号\n・「取り扱う個人情報」から削除：年齢" in filing_summary._facts(
-        draft
-    )
     (accepted,) = accept(draft.proposal)
     assert (accepted.valid_from, "当初" in printed(accepted)) == (SOON, False)
     assert f"（変更 {format_date(SOON)}）" in printed(accepted)
@@ -253,6 +250,13 @@ def test_a_change_cannot_put_a_linkage_s_start_off():
     proposal = made.change_of(record, changed_on=PartialDate.of(SOON), linked_on=PartialDate.of(SOON + timedelta(90)))
     with pytest.raises(RecordContradictory, match="日付の変更"):
         steps.request_approval(proposal, actor=SYSTEM)
+
+
+def test_a_change_does_not_take_the_title_that_was_typed_for_the_one_before():
+    proposal = made.change_of(running(LINKAGE), changed_on=PartialDate.of(SOON), partner_address="見本市新町1")
+    proposal.store_as(SYSTEM, action="edit_proposal", title="相手方の住所の変更について")
+    (record,) = accept(proposal)
+    assert change_title(record) == f"{record.activity_name}に係る電算結合（変更）"
 
 
 def test_a_move_names_the_other_sheets_each_with_its_change_filled_in():

@@ -190,6 +190,8 @@ class TrackedWrites(models.Model):
 class TrackedModel(TrackedWrites):
     """履歴のある表: every write goes through `save_as` and leaves one history row in the same transaction."""
 
+    TRAIL_PARTS: tuple[str, ...] = ()  # the related names of the rows that an auditor reads in its history
+
     history = trail()
 
     class Meta:

@@ -1,12 +1,12 @@
 """記録別の変更履歴: one record of any register with all its versions, as in force on a day and as entered by a day."""
 
 from collections import defaultdict
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 from datetime import date
 from typing import Any
 
-from django.db.models import Q
+from django.db.models import Model, Q
 from django.http import Http404
 from django.utils import timezone
 from django.utils.safestring import SafeString
@@ -23,7 +23,7 @@ from history.links import Link
 from history.stories import Story
 from history.verifying import INSERTED, Fault, check
 from incidents.cases import count_history
-from incidents.models import Incident, Quantity
+from incidents.models import Quantity
 from organization.models import User
 from printing import sheets
 from printing.errors import NoLayout
@@ -69,7 +69,15 @@ def _whole(user: User, row: Any) -> tuple[Story, list[Any]]:
         supervision = [row for one in entries_of(record).prefetch_related("files") for row in (one, *one.files.all())]
         comments = ReviewComment.objects.told().filter(proposal__in=list(proposals))
         return story, [getattr(record, record.IDENTITY), *proposals, *comments, *supervision]
-    return Story([], [row, *(row.quantities.all() if isinstance(row, Incident) else ())]), []
+    return Story([], [row, *_parts(row)]), []
+
+
+def _parts(row: Model) -> Iterator[Model]:
+    """With the rows that they refer to, whose names the history shows."""
+    for name in getattr(row, "TRAIL_PARTS", ()):
+        parts = getattr(row, name)
+        relations = [field.name for field in parts.model._meta.concrete_fields if field.is_relation]
+        yield from parts.prefetch_related(*relations)
 
 
 class Recorded:

@@ -41,6 +41,8 @@ class Minutes(CountedSaves, TrackedModel, HasPage):
     printed is what was agreed on, even where it holds a slip.
     """
 
+    TRAIL_PARTS = ("utterances",)
+
     meeting = models.OneToOneField(Meeting, models.PROTECT, related_name="minutes", verbose_name="会議")
     status = models.CharField("状態", max_length=12, choices=MinutesStatus, default=MinutesStatus.DRAFT)
     title = models.CharField("標題", max_length=200)

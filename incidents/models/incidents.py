@@ -102,6 +102,8 @@ class Incident(CountedSaves, DepartmentScoped, TrackedModel, HasPage):
     The dates are kept apart: a yearly table goes by the first, the law's clocks by when the ward knew.
     """
 
+    TRAIL_PARTS = ("quantities",)
+
     title = models.CharField("件名", max_length=200)
     kind = models.ForeignKey(IncidentKind, models.PROTECT, related_name="incidents", verbose_name="種別")
     # The department that reported it; all that share it are rows of `IncidentDepartment`.

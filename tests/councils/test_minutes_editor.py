@@ -1,6 +1,8 @@
 """The whole 会議要録 is edited on one page, and a transcript is pasted in one go."""
 
 import pytest
+from django.db import connection
+from django.test.utils import CaptureQueriesContext
 from django.urls import reverse
 
 from councils.agenda.services.agenda import add_block, add_item, give_number
@@ -141,3 +143,17 @@ def test_two_editors_conflict_only_over_the_same_utterance(client, minutes):
     )
     save(client, minutes, sent_back(refused))
     assert [row.text for row in said(minutes)] == ["私の修正です。", "同僚の修正です。"]
+
+
+def test_the_auditors_history_of_the_minutes_has_who_reworded_them(client, minutes, django_assert_max_num_queries):
+    first, editor = spoken(minutes)[0], person(Role.SECRETARIAT)
+    edit_utterance(first, speaker="会長", text="90日とします。", item=first.item, lock=first.lock, actor=editor)
+    client.force_login(person(Role.AUDITOR))
+    url = reverse("recorded_changes", args=["councils.minutes", minutes.pk])
+    page = client.get(url).text
+    assert ("90日とします。" in page, str(editor) in page) == (True, True)
+    with CaptureQueriesContext(connection) as before:
+        client.get(url)
+    spoken(minutes)
+    with django_assert_max_num_queries(len(before)):
+        client.get(url)

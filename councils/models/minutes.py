@@ -145,6 +145,10 @@ class Utterance(CountedSaves, TrackedModel):
     def __str__(self) -> str:
         return f"（{self.speaker or self.get_kind_display()}）"
 
+    @property
+    def trail_subject(self) -> str:
+        return f"{super().trail_subject}{self}"
+
     def clean(self) -> None:
         """Raise ValidationError for speech without a speaker."""
         if not self.kind and not self.speaker:

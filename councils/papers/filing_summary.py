@@ -18,6 +18,8 @@ from records.sheets.data_categories import UNCONFIRMED
 from records.sheets.kinds import kind_of
 from records.sheets.values import written
 
+_REMOVED = "から削除"
+
 
 def has_summary(paper: MeetingPaper) -> bool:
     """A paper that the 課 wrote needs one only for what it cannot say."""
@@ -56,11 +58,14 @@ def _facts(record: RecordVersion, paper: MeetingPaper) -> str:
         f"{record.event}の理由": reason_of(record),
     }
     is_change = record.is_change and not record.is_end
+    unmarked = ""
     if is_change and paper.lists_changes and (before := filed_against(record)):
         facts |= _changed_items(before, record) | _changed_categories(before, record)
+        if any(text for label, text in facts.items() if label.endswith(_REMOVED)):
+            unmarked = "（削除した項目を除く。）"
     lines = [f"・{label}：{text.strip()}" for label, text in facts.items() if text.strip()]
     if is_change:
-        lines.append(f"※変更箇所は、{kind_of(record).label}に太字と下線で示します。")
+        lines.append(f"※変更箇所{unmarked}は、{kind_of(record).label}に太字と下線で示します。")
     return "\n".join(lines)
 
 
@@ -73,7 +78,7 @@ def _changed_items(before: RecordVersion, record: RecordVersion) -> dict[str, st
             text = text_of(record, name)
             former = text_of(before, name)
             lines[f"「{kind.label_of(name)}」に追加"] = "、".join(added_items(text, former))
-            lines[f"「{kind.label_of(name)}」から削除"] = "、".join(removed_items(text, former))
+            lines[f"「{kind.label_of(name)}」{_REMOVED}"] = "、".join(removed_items(text, former))
     return lines
 
 

@@ -110,9 +110,9 @@ def test_a_change_lists_what_no_sheet_marks_but_not_in_a_paper_of_an_earlier_rel
         "・要配慮個人情報：含む（変更前：含まない）",
     ]
     present = summary_text(paper).splitlines()
-    assert present[-4:-1] == lines
+    assert present[-4:] == [*lines, "※変更箇所（削除した項目を除く。）は、外部委託記録票に太字と下線で示します。"]
     paper.lists_changes = False
-    assert summary_text(paper).splitlines() == [line for line in present if line not in lines]
+    assert summary_text(paper).splitlines() == [*present[:-4], "※変更箇所は、外部委託記録票に太字と下線で示します。"]
 
 
 def test_the_department_adds_to_the_paper_until_the_packet_is_settled(meeting, client):

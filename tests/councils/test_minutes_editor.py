@@ -151,7 +151,7 @@ def test_the_auditors_history_of_the_minutes_has_who_reworded_them(client, minut
     client.force_login(person(Role.AUDITOR))
     url = reverse("recorded_changes", args=["councils.minutes", minutes.pk])
     page = client.get(url).text
-    assert ("90日とします。" in page, str(editor) in page) == (True, True)
+    assert [words for words in ("90日とします。", str(editor), "発言（会長）") if words not in page] == []
     with CaptureQueriesContext(connection) as before:
         client.get(url)
     spoken(minutes)

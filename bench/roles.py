@@ -2,6 +2,7 @@
 
 from collections.abc import Callable, Iterator
 from functools import partial
+from urllib.parse import urlsplit
 from typing import Any
 
 from django.urls import resolve, reverse
@@ -42,7 +43,7 @@ def role_lines(ward: BenchWard) -> Iterator[Line]:
 
 def _writes(url: str, proposal: Proposal) -> dict[str, Callable[[], object]]:
     """After which a page is measured again: to a proposal for a home, else to the page's own row, if any."""
-    match = resolve(url)
+    match = resolve(urlsplit(url).path)
     if match.url_name == "home":
         return {"更新": partial(_rename, proposal), "手続": partial(_hand_in_and_back, proposal)}
     if model := _OWN_ROWS.get(match.url_name or ""):

@@ -3,11 +3,12 @@
 from datetime import date
 
 from django.db.models import Exists, QuerySet
-from django.http import QueryDict
+from django.http import Http404, QueryDict
 from django.shortcuts import get_list_or_404
 from django.urls import reverse
 
 from common import regime
+from common.text import row_number
 from history.stories import Story
 from organization import modules, rules
 from organization.models import User
@@ -36,6 +37,8 @@ class ActivityPage(EntryPage):
 
     def __init__(self, user: User, pk: int, day: date, today: date, query: QueryDict) -> None:
         """Raises Http404 where the user may see none of its versions."""
+        if row_number(str(pk)) is None:  # unlike a lookup by key, one by relation hands it to the database
+            raise Http404
         rows = with_registration_time(visible_versions(user, Activity(pk=pk)))
         versions = get_list_or_404(SCANS.asked(rows.select_related("activity"), user))
         super().__init__(user, versions, day, today, query)

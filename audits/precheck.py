@@ -20,6 +20,7 @@ from audits.independence import same_work
 from audits.models import AuditItem, Register, Training
 from common import regime
 from common.wareki import format_date
+from common.wareki.eras import FIRST_DAY
 from file_register import duties
 from file_register.kinds import FileStatus
 from file_register.models import PersonalFileVersion
@@ -53,7 +54,7 @@ class About:
     @property
     def since(self) -> date:
         """The first day of the year that ends on the day."""
-        return self.day - YEAR
+        return max(self.day - YEAR, FIRST_DAY)
 
     def urls(self, rows: QuerySet, action: str) -> dict[int, str]:
         """The pages of those `rows` that the reader may open; read only if a fault asks for one."""

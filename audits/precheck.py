@@ -19,8 +19,7 @@ from django.utils.functional import SimpleLazyObject
 from audits.independence import same_work
 from audits.models import AuditItem, Register, Training
 from common import regime
-from common.wareki import format_date
-from common.wareki.eras import FIRST_DAY
+from common.wareki import FIRST_DAY, format_date
 from file_register import duties
 from file_register.kinds import FileStatus
 from file_register.models import PersonalFileVersion

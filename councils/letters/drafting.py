@@ -32,6 +32,7 @@ def departments_of(item: AgendaItem) -> list[Department]:
     return list(named.as_of(item.meeting.held_on) or named)
 
 
+@read_once
 def issued_request(consultation: int | None) -> CouncilLetter | None:
     """Return the 諮問書 in force."""
     return CouncilLetter.objects.in_force().filter(Q(consultation=consultation), kind=LetterKind.CONSULTATION).last()
@@ -108,8 +109,13 @@ def fill(letter: CouncilLetter, made_from: Snapshot) -> None:
             setattr(letter, fact.name, fact.value)
 
 
+@read_once
+def _decision_on(item: AgendaItem) -> Outcome | None:
+    return queries.decisions().filter(item=item).select_related("item").first()
+
+
 def _opinion_words(letter: CouncilLetter, item: AgendaItem) -> dict[str, str]:
-    outcome = queries.decisions().filter(item=item).first()
+    outcome = _decision_on(item)
     if outcome is None:
         return {"resolution": ""}
     words = {

@@ -190,6 +190,7 @@ def _refusal(request: HttpRequest, statement: Statement) -> HttpResponse | None:
 
 
 @require_GET
+@shares_reads
 def copy_statement(request: HttpRequest, pk: int, number: int) -> HttpResponse:
     """Each item of a 速報 or 確報 as plain text, to be copied into the Commission's web form."""
     statement = _find(request, "copy_statement", pk, number)

@@ -41,6 +41,7 @@ MORE_KILOBYTES = {
     "submit_activity": (75, _FORESEES),
     "approve_activity": (75, _FORESEES),
     "register_activity": (75, _FORESEES),
+    "review_activity": (75, _FORESEES),  # shows the page of one of the two above
     "audit_precheck": (120, _PRECHECKS),
     "answer_audit": (85, _PRECHECKS),
     "answer_self_check": (100, _PRECHECKS),

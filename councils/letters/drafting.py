@@ -1,6 +1,7 @@
 """Gives a letter's words from the agenda, the result and the roster, so that nothing is typed twice."""
 
 from datetime import date
+from typing import TYPE_CHECKING, TypedDict
 
 from django.db.models import Q
 from django.utils import timezone
@@ -15,6 +16,9 @@ from incidents.statements.merging import merged
 from organization.models import Department
 from organization.municipality import organ_name, signature
 from printing import sheets
+
+if TYPE_CHECKING:
+    from django_stubs_ext import WithAnnotations
 
 # These print below 記, in this order.
 SECTIONS: dict[str, tuple[str, ...]] = {
@@ -109,8 +113,12 @@ def fill(letter: CouncilLetter, made_from: Snapshot) -> None:
             setattr(letter, fact.name, fact.value)
 
 
+class _Resolution(TypedDict):
+    resolution: str
+
+
 @read_once
-def _decision_on(item: AgendaItem) -> Outcome | None:
+def _decision_on(item: AgendaItem) -> "WithAnnotations[Outcome, _Resolution] | None":
     return queries.decisions().filter(item=item).select_related("item").first()
 
 

@@ -229,7 +229,7 @@ EDITED_PAPER = Variant(
             left_out={INTERNAL: "issued_on file drop_reason wording_edition"},
             steers={
                 "it decides what is drafted": "incident kind law is_voluntary has_particulars status coverage "
-                "change_rows"
+                "change_rows is_interim_report"
             },
         ),
         "section": Fields(

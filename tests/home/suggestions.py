@@ -38,7 +38,8 @@ def check_the_printed_form():
     sheet = sheets.get("linkage-record")
     record = sheet.queryset().get(pk=key)
     layout = sheets.layout_for(sheet, record, today=timezone.localdate())
-    assert (record.partner_name, record.valid_to, layout.form_label) == ("見本収納センター", None, "第５号様式")
+    found = (record.partner_name, record.valid_to, layout.form_label)
+    assert found == ("見本収納センター", None, "第５号様式"), found
 
 
 def open_task(visitor, words):

@@ -7,7 +7,6 @@ from pathlib import Path
 
 import pytest
 from django.core.management import call_command
-from django.db import connection
 from django.test import Client
 from django.urls import reverse
 from django.utils import timezone
@@ -80,8 +79,6 @@ def today(request, monkeypatch, settings, tmp_path):
         now, ahead = timezone.now, date.fromisoformat(request.param) - timezone.localdate()
         monkeypatch.setattr(timezone, "now", lambda: now() + ahead)
     if request.param:
-        with connection.cursor() as cursor:  # as in a new database: an earlier test's committed rows have used up keys
-            cursor.execute("DELETE FROM sqlite_sequence")
         load_ward("nerima")  # The copy was loaded on the tests' day.
         end_transaction()
     else:

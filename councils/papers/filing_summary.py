@@ -1,6 +1,6 @@
 """Words the first page of a proposal's paper from its stored values. Its sheets follow in the packet."""
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 
 from django.db.models import TextField
 
@@ -17,8 +17,6 @@ from records.sheets.data_categories import FIELDS as CATEGORIES
 from records.sheets.data_categories import UNCONFIRMED
 from records.sheets.kinds import kind_of
 from records.sheets.values import written
-
-_REMOVED = "から削除"
 
 
 def has_summary(paper: MeetingPaper) -> bool:
@@ -60,26 +58,26 @@ def _facts(record: RecordVersion, paper: MeetingPaper) -> str:
     is_change = record.is_change and not record.is_end
     unmarked = ""
     if is_change and paper.lists_changes and (before := filed_against(record)):
-        facts |= _changed_items(before, record) | _changed_categories(before, record)
-        if any(text for label, text in facts.items() if label.endswith(_REMOVED)):
-            unmarked = "（削除した項目を除く。）"
+        for label, added, removed in _changed_items(before, record):
+            facts[f"「{label}」に追加"] = "、".join(added)
+            facts[f"「{label}」から削除"] = "、".join(removed)
+            if removed:
+                unmarked = "（削除した項目を除く。）"
+        facts |= _changed_categories(before, record)
     lines = [f"・{label}：{text.strip()}" for label, text in facts.items() if text.strip()]
     if is_change:
         lines.append(f"※変更箇所{unmarked}は、{kind_of(record).label}に太字と下線で示します。")
     return "\n".join(lines)
 
 
-def _changed_items(before: RecordVersion, record: RecordVersion) -> dict[str, str]:
+def _changed_items(before: RecordVersion, record: RecordVersion) -> Iterator[tuple[str, list[str], list[str]]]:
     """What a change takes out leaves no mark on its sheet. Named alone, it would read as the whole change."""
     kind = kind_of(record)
-    lines = {}
     for name in kind.editable:
         if type(record._meta.get_field(name)) is TextField:
             text = text_of(record, name)
             former = text_of(before, name)
-            lines[f"「{kind.label_of(name)}」に追加"] = "、".join(added_items(text, former))
-            lines[f"「{kind.label_of(name)}」{_REMOVED}"] = "、".join(removed_items(text, former))
-    return lines
+            yield kind.label_of(name), added_items(text, former), removed_items(text, former)
 
 
 def _changed_categories(before: RecordVersion, record: RecordVersion) -> dict[str, str]:

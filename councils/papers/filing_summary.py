@@ -18,6 +18,8 @@ from records.sheets.data_categories import UNCONFIRMED
 from records.sheets.kinds import kind_of
 from records.sheets.values import written
 
+COMPANY_LISTS = ("subcontracts", "onward_partners")
+
 
 def has_summary(paper: MeetingPaper) -> bool:
     """A paper that the 課 wrote needs one only for what it cannot say."""
@@ -74,10 +76,19 @@ def _changed_items(before: RecordVersion, record: RecordVersion) -> Iterator[tup
     """What a change takes out leaves no mark on its sheet. Named alone, it would read as the whole change."""
     kind = kind_of(record)
     for name in kind.editable:
-        if type(record._meta.get_field(name)) is TextField:
+        if name in COMPANY_LISTS:
+            yield kind.label_of(name), _new_companies(record, before, name), _new_companies(before, record, name)
+        elif type(record._meta.get_field(name)) is TextField:
             text = text_of(record, name)
             former = text_of(before, name)
             yield kind.label_of(name), added_items(text, former), removed_items(text, former)
+
+
+def _new_companies(record: RecordVersion, other: RecordVersion, name: str) -> list[str]:
+    """Return each once, although a company may have a row for each part of the work."""
+    known = {row["name"] for row in getattr(other, name)}
+    companies = dict.fromkeys(row["name"] for row in getattr(record, name))
+    return [company for company in companies if company not in known]
 
 
 def _changed_categories(before: RecordVersion, record: RecordVersion) -> dict[str, str]:

@@ -115,6 +115,28 @@ def test_a_change_lists_what_no_sheet_marks_but_not_in_a_paper_of_an_earlier_rel
     assert summary_text(paper).splitlines() == [*present[:-4], "※変更箇所は、外部委託記録票に太字と下線で示します。"]
 
 
+def test_a_change_names_the_companies_that_join_or_leave(meeting):
+    staying = {"name": "見本印刷", "work": "印刷", "permitted_on": ""}
+    leaving = {"name": "見本封入", "work": "封入", "permitted_on": ""}
+    joining = {"name": "見本急便", "work": "配送", "permitted_on": ""}
+    period = {"period_from": "R9.4.1", "period_to": "R10.3.31", "continues_from": ""}
+    proposal = accepted_under_the_act(draft(OUTSOURCING, subcontracts=[staying, leaving], **period))
+    asked = {"title": "再委託先の変更", "reason": REASON, "starts_on": date(2027, 4, 1)}
+    change = revise_record(the_record(proposal), **asked, token=token(), actor=person(Role.CLERK, proposal.department))
+    edited(
+        the_record(change),
+        subcontracts=[joining, staying | {"permitted_on": "R9.1.15"}],
+        onward_partners=[{"role": "via", "name": "見本データセンター", "note": ""}],
+    )
+    paper = listed(meeting, accepted_under_the_act(change)).papers.get()
+    assert summary_text(paper).splitlines()[-4:] == [
+        "・「経由・最終提供先」に追加：見本データセンター",
+        "・「再委託」に追加：見本急便",
+        "・「再委託」から削除：見本封入",
+        "※変更箇所（削除した項目を除く。）は、外部委託記録票に太字と下線で示します。",
+    ]
+
+
 def test_the_department_adds_to_the_paper_until_the_packet_is_settled(meeting, client):
     proposal = accepted_under_the_act(draft())
     clerk = person(Role.CLERK, proposal.department)

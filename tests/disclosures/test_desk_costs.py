@@ -19,6 +19,7 @@ from tests.writes import kept_writes
 pytestmark = pytest.mark.django_db
 
 
+@pytest.mark.sweep
 def test_no_view_of_the_desk_takes_more_than_46_queries():
     desk, counts = office(), []
     case = answered_request(Found(TITLE, 4, [name_withheld(), name_withheld("相談員の氏名")]))

@@ -54,6 +54,7 @@ def test_it_is_put_back_refused_sent_and_then_forgotten(ward, form):
     assert not FormBuffer.objects.exists()
 
 
+@pytest.mark.sweep
 def test_it_is_thrown_away_by_who_does_not_want_it(ward, form):
     form.get_by_role("button", name="一時保存を破棄").click()
     expect(form.get_by_text("一時保存を破棄しました")).to_be_visible()
@@ -76,6 +77,7 @@ def test_it_does_not_take_the_place_of_what_somebody_saved_since(ward):
     expect(field(clerk, "内容")).to_have_value("情報公開課が直した内容")
 
 
+@pytest.mark.sweep
 def test_each_row_comes_back_to_its_place_though_something_else_was_typed_in_between(ward):
     page, where = ward.window("kokai-tanto"), ("請求する個人情報の内容", "kokai-tanto")
     page.goto("/requests/receive/")
@@ -86,6 +88,7 @@ def test_each_row_comes_back_to_its_place_though_something_else_was_typed_in_bet
     expect(page.get_by_role("combobox", name="書類").first.locator("option:checked")).to_have_text("運転免許証")
 
 
+@pytest.mark.sweep
 def test_a_text_is_warned_of_and_offered_again_when_another_button_leaves_its_page(ward):
     term = Meeting.objects.exclude(term__body__kind=BodyKind.MANAGEMENT).latest("held_on").term
     meeting = sitting(members=0, present=30, held_on=timezone.localdate(), term=term)

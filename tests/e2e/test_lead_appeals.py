@@ -55,7 +55,8 @@ def closed_request():
     return close_request(case, retention_years=5, on=TODAY, actor=SYSTEM)
 
 
-@pytest.mark.main_flow
+@pytest.mark.sweep
+@pytest.mark.by_keyboard
 def test_a_partly_allowed_appeal_takes_54_screens_and_names_the_opened_part_once(ward):
     reference(FeeSchedule, sheet_cost=10, payment="窓口で納付してください。（見本）")
     reference(ExecutionPolicy, first_day=0, last_day=30, opens="9", closes="17", preparation_days=3, postage=110)

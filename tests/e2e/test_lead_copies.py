@@ -1,5 +1,6 @@
 """The counter for requests moves: from the office's home to every public entry of the demo."""
 
+import pytest
 from django.urls import reverse
 from django.utils import timezone
 from playwright.sync_api import expect
@@ -12,6 +13,7 @@ from tests.e2e.leading import Walk, follow
 NEW = "見本：総務部情報公開課（西庁舎10階）"
 
 
+@pytest.mark.sweep
 def test_the_counters_move_reaches_every_public_entry_in_five_loads(ward):
     today = timezone.localdate()
     assert queries.waiting(today) == {}

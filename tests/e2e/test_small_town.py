@@ -85,7 +85,7 @@ def test_a_town_issues_its_first_annual_report_within_six_pages_and_finds_it_on_
     assert page.url.startswith(f"{town.address}/public/reports/")
 
 
-@pytest.mark.main_flow
+@pytest.mark.sweep
 def test_a_town_issues_its_first_decision_letter_within_ten_pages(town):
     walk = Walk(page := town.window())
     page.get_by_label("利用者名").fill("kanri")

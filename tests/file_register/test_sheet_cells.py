@@ -112,6 +112,7 @@ def test_every_field_and_every_cell_is_declared(department, make):
             assert field.name in QUESTIONS[field.question].fields
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("make", [activity_draft, file_draft, registered_activity, registered_file])
 def test_each_cell_leads_to_its_question_and_back(clerk, department, own_fields, make):
     registered_activity(department, name="別の業務", number_as_printed="0808-08")

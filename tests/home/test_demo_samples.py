@@ -66,7 +66,7 @@ MOST_DAYS_LATE = 10  # the last working day before the longest closure
 
 @pytest.fixture(
     params=[
-        pytest.param(None, id="today", marks=pytest.mark.postgresql_sweep),
+        pytest.param(None, id="today", marks=[pytest.mark.sweep, pytest.mark.postgresql_sweep]),
         *(pytest.param(day, marks=[pytest.mark.sweep, pytest.mark.only_on("sqlite")]) for day in OTHER_DAYS),
     ]
 )

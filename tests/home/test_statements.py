@@ -85,7 +85,8 @@ def _count(call: Callable[..., Any], *arguments: Any, **keywords: Any) -> int:
     return statements(called)
 
 
-@pytest.mark.parametrize("count", [MANY, pytest.param(1000, marks=pytest.mark.sweep)])
+@pytest.mark.sweep
+@pytest.mark.parametrize("count", [MANY, 1000])
 def test_lists_and_home_ask_as_much_for_many_rows_as_for_ten_and_stay_within_seven(ward: BenchWard, count: int) -> None:
     visitors = [Visitor(_one_of(role, ward)) for role in STAFF]
     lists = [reverse(name) for name in LISTS]

@@ -230,7 +230,7 @@ def test_a_server_without_the_starttls_that_is_asked_for_is_at_fault(server, mai
     assert ("STARTTLS" in queue.backlog(timezone.now()).server_fault, server.messages) == (True, [])
 
 
-@pytest.mark.both_engines
+@pytest.mark.postgresql_sweep
 def test_mails_outlast_an_expired_password_with_one_sign_in_an_hour(server, mailed, worker, state, settings):
     settings.EMAIL_HOST_USER = settings.EMAIL_HOST_PASSWORD = "mihon"
     server.replies["AUTH"], mails = (

@@ -120,6 +120,7 @@ def test_nginx_serves_every_unzipped_file_as_another_user(tmp_path):
         assert modes_in(root) == {"-rw-r--r--", "drwxr-xr-x"}
 
 
+@pytest.mark.sweep
 def test_a_list_is_whole_and_each_register_is_also_one_pdf_and_one_spreadsheet():
     for _ in range(paging.PER_PAGE + 1):
         published_incident()

@@ -72,6 +72,7 @@ def contract(**values):
     return made.the_record(made.proposal_in(Status.NOTIFIED, OUTSOURCING, items="氏名", **values))
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("code", KINDS)
 def test_every_field_that_takes_a_comment_is_answered_from_that_comment(code):
     record = made.the_record(made.draft(KINDS[code]))

@@ -32,6 +32,7 @@ def test_whatever_is_tried_in_whatever_order_file_sheets_validity_and_trail_stay
     tally.require(goals)
 
 
+@pytest.mark.sweep
 def test_the_machine_fails_when_its_services_refuse_everything(monkeypatch):
     def refuse(actor, action, row=None):
         raise rules.NotPermitted(action)

@@ -180,7 +180,7 @@ def test_every_relation_has_a_case_and_a_code_that_can_be_stored():
     assert max(map(len, CASES)) <= 40
 
 
-@pytest.mark.both_engines
+@pytest.mark.postgresql_sweep
 @pytest.mark.parametrize("code", CASES)
 def test_a_relation_warns_and_is_then_a_task_and_a_mark_until_it_is_dismissed(ward, code):
     pending = CASES[code](ward)

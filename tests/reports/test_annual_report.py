@@ -18,7 +18,7 @@ from reports import incident_table
 from tests.incidents.factories import reported
 from tests.wards import standing_ward
 
-pytestmark = [pytest.mark.django_db, pytest.mark.both_engines, pytest.mark.quick]
+pytestmark = [pytest.mark.django_db, pytest.mark.postgresql_sweep, pytest.mark.quick]
 
 
 @pytest.fixture(scope="module")

@@ -31,6 +31,7 @@ def run(django_db_setup, django_db_blocker):
         yield lambda pairs: faults_of(pairs, ward, observer)
 
 
+@pytest.mark.sweep
 @pytest.mark.django_db
 @pytest.mark.parametrize("subject", SUBJECTS)
 def test_each_reverse_leads_back(run, subject):
@@ -44,6 +45,7 @@ def test_every_reversible_rule_is_run_or_listed_with_a_reason():
     assert sorted(reversible - covered) == sorted(action for action, reason in NOT_RUN.items() if reason)
 
 
+@pytest.mark.sweep
 @pytest.mark.django_db
 def test_a_pair_that_does_nothing_or_leaves_something_fails(run):
     pair = next(one for one in pairs_of("registers") if one.action == "register_activity")

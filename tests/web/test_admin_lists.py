@@ -57,7 +57,8 @@ def test_the_index_begins_with_the_registers_and_names_each_table_once():
     assert sorted(links) == sorted(list_url(model) for model in admin.site._registry)
 
 
-@pytest.mark.parametrize("username", ["kokai-tanto", pytest.param("kanri", marks=pytest.mark.sweep)])
+@pytest.mark.sweep
+@pytest.mark.parametrize("username", ["kokai-tanto", "kanri"])
 def test_every_list_has_short_dates_and_links_that_open(username):
     published(counted(registered_file(), "1,000人"))
     client = signed_in(username)

@@ -118,6 +118,7 @@ def walk_all(*, with_empty):
     return walked
 
 
+@pytest.mark.sweep
 @pytest.mark.postgresql_sweep
 def test_each_column_sorts_filters_and_adds_up():
     assert walk_all(with_empty=True) > 150

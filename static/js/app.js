@@ -1,4 +1,4 @@
-// app.js — joins the modules. Every page works without them.
+// app.js — joins the modules that any page may need. Every page works without them.
 import "./enter.js";
 import "./search.js";
 import "./menu.js";
@@ -9,10 +9,8 @@ import "./double-click.js";
 import "./retry.js";
 import "./dates.js";
 import "./autosave.js";
-import "./aids.js";
 import "./buffer.js";
 import "./paper.js";
-import "./pick.js";
 import "./choices.js";
 import "./rows.js";
 import "./follow-ups.js";

@@ -7,6 +7,7 @@ from pathlib import Path
 
 import pytest
 from django.core.management import call_command
+from django.db import connection
 from django.test import Client
 from django.urls import reverse
 from django.utils import timezone
@@ -78,6 +79,10 @@ def today(request, monkeypatch, settings, tmp_path):
     elif request.param:
         now, ahead = timezone.now, date.fromisoformat(request.param) - timezone.localdate()
         monkeypatch.setattr(timezone, "now", lambda: now() + ahead)
+    if connection.vendor == "sqlite":
+        # The READMEs name a key of a new database, and a test that has committed in this process has used some up.
+        with connection.cursor() as cursor:
+            cursor.execute("DELETE FROM sqlite_sequence")
     if request.param:
         load_ward("nerima")  # The copy was loaded on the tests' day.
         end_transaction()

@@ -19,8 +19,6 @@ from tests.e2e.filing import field, heading, open_from_the_menu, sign_in, sign_o
 from tests.e2e.leading import Walk, follow
 from tests.e2e.test_mutual_audit import plan
 
-pytestmark = pytest.mark.main_flow
-
 
 def index_a_sample():
     """The first and the last change of each table, from where the desk goes on; the whole trail takes seconds."""
@@ -29,6 +27,7 @@ def index_a_sample():
     IndexedChange.objects.bulk_create(told(list(sample)))
 
 
+@pytest.mark.main_flow
 def test_the_auditor_finds_a_correction_and_takes_its_evidence_along(ward):
     index_a_sample()
     record = LinkageVersion.objects.filter(valid_from__isnull=False).earliest("pk")
@@ -60,6 +59,8 @@ def test_the_auditor_finds_a_correction_and_takes_its_evidence_along(ward):
     sign_out(page)
 
 
+@pytest.mark.sweep
+@pytest.mark.by_keyboard
 def test_each_of_the_auditors_five_questions_takes_at_most_three_pages(ward):
     index_a_sample()
     page = ward.window()

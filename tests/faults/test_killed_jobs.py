@@ -38,6 +38,7 @@ def erasure_of(case):
     return {case.key.secret is None, case.erased_on is not None, Erasure.objects.filter(case=case).exists(), is_listed}
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("has_job", [True, False], ids=["by its job", "by the chore"])
 def test_a_killed_disposal_goes_on_and_spares_what_came_into_use(client, travel, monkeypatch, has_job):
     monkeypatch.setattr(disposal_views, "AT_ONCE", 1)
@@ -126,6 +127,7 @@ def killed_update(w, monkeypatch):
     return job
 
 
+@pytest.mark.sweep
 def test_a_killed_update_goes_on_and_notifies_once(w, killed_update):
     assert counters(w) == [{NEW}, {NEW}, {OLD}]
     assert (killed_update.done, killed_update.total) == (2, 3)
@@ -138,6 +140,7 @@ def test_a_killed_update_goes_on_and_notifies_once(w, killed_update):
     assert list(verifying.verify()) == []
 
 
+@pytest.mark.sweep
 def test_a_half_finished_update_is_undone_although_the_undo_is_killed_too(w, killed_update):
     undo = press(w, reverse("undo_entry_update", args=[EntryUpdate.objects.get().pk]))
     kill_amid(undo, PublicEntry, at_write=2)
@@ -151,6 +154,7 @@ def test_a_half_finished_update_is_undone_although_the_undo_is_killed_too(w, kil
     assert list(verifying.verify()) == []
 
 
+@pytest.mark.sweep
 def test_the_chore_that_finishes_an_undo_names_what_it_left(w, killed_update):
     undo = press(w, reverse("undo_entry_update", args=[EntryUpdate.objects.get().pk]))
     stored(held(w.second), request_office="別の窓口")

@@ -25,6 +25,7 @@ def wait_for(job, state):
     eventually(Job.objects.filter(pk=job.pk, state=state).exists)
 
 
+@pytest.mark.sweep
 def test_a_mail_and_a_print_pass_a_long_job_even_after_a_print_has_died(kind, clerk, settings, tmp_path, monkeypatch):
     def print_or_die(job, progress):
         if job.tries == 1:
@@ -73,6 +74,7 @@ def test_the_prints_are_interactive_and_the_long_jobs_are_not():
     assert [kind for kind in kinds if jobs.is_interactive(Job(kind=kind))] == kinds[:3]
 
 
+@pytest.mark.sweep
 @pytest.mark.only_on("sqlite")
 def test_the_main_worker_outlives_a_lock_that_outlasts_its_patience(kind, clerk, monkeypatch):
     def serve():

@@ -133,6 +133,7 @@ def test_a_list_is_whole_and_each_register_is_also_one_pdf_and_one_spreadsheet()
     assert (book.columns, len(book.rows)) == (table.columns, 2)
 
 
+@pytest.mark.sweep
 def test_a_later_export_prints_only_what_has_changed(entries, monkeypatch):
     first = files_of(services.build().content)
     now = timezone.now()

@@ -106,6 +106,7 @@ def test_a_path_selects_from_every_tier(calls):
     assert calls("tests/common", "-k", "wareki") == [["python", "-m", "pytest", "tests/common", "-k", "wareki"]]
 
 
+@pytest.mark.sweep
 class TestContinuing:
     STAGES = 9
 

@@ -21,6 +21,7 @@ def ward(django_db_setup, django_db_blocker):
         yield ward
 
 
+@pytest.mark.sweep
 @pytest.mark.django_db
 @pytest.mark.parametrize("app", sorted({case.source.partition(".")[0] for case in CASES}))
 def test_a_task_is_gone_once_its_owner_has_sent_what_its_button_leads_to(ward, app):

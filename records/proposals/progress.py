@@ -176,8 +176,8 @@ class Progress:
         else:
             return Step(title, done=True, note=name)
         url = self._url("resume_proposal") if card.missing else part_url(card.record)
-        if card.record in self.unsaved:  # only the editor in which it was typed has it
-            url = editor_url(card.record)
+        if card.record in self.unsaved:
+            url = part_url(card.record)
         return Step(title, note=note, button=Button("記録票を入力", url) if self.may_edit else None)
 
     def _return(self) -> Iterator[Step]:

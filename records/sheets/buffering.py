@@ -54,17 +54,17 @@ class Unsaved:
 
 
 def unsaved(user: User, rows: Iterable[RecordVersion | Paper]) -> list[Unsaved]:
-    """書きかけのある記録票と資料: those of `rows` into which `user` typed something that only the editor shows."""
+    """書きかけのある記録票と資料: those of `rows` into which `user` typed something and did not save it."""
     targets = {_target(row): row for row in rows}
     buffers = EditBuffer.objects.filter(user__in=user.writer_ids_today, target__in=targets).order_by("saved_at")
     times = {buffer.target: buffer.saved_at for buffer in buffers}
-    return [Unsaved(row, _editor(row), times[target]) for target, row in targets.items() if target in times]
+    return [Unsaved(row, _url(row), times[target]) for target, row in targets.items() if target in times]
 
 
-def _editor(row: RecordVersion | Paper) -> str:
+def _url(row: RecordVersion | Paper) -> str:
     if isinstance(row, Paper):
         return reverse("edit_paper", args=[row.pk])
-    return reverse("edit_record", args=[kind_of(row), row.pk])
+    return reverse("open_sheet", args=[kind_of(row), row.pk])
 
 
 def forget(user: User, record: RecordVersion | Paper) -> None:

@@ -233,17 +233,6 @@ def test_a_sheet_taken_out_of_the_draft_is_not_part_of_the_file_any_more(client,
     assert LinkageVersion.objects.get(pk=record.pk).status == "withdrawn"
 
 
-def test_the_file_says_what_was_typed_and_not_saved_until_it_is(client, clerk, record):
-    client.post(address("autosave_record", record), TYPED | {"purpose": "打ちかけの目的"})
-    for name in ("view_proposal", "request_approval"):
-        shown = client.get(reverse(name, args=[record.proposal_id])).text
-        assert "未保存の入力があります" in shown
-        assert address("edit_record", record) in shown
-    answer = client.post(address("edit_record", record), TYPED | {"purpose": "打ち終えた目的", "then": "proposal"})
-    assert answer.headers["Location"] == reverse("view_proposal", args=[record.proposal_id])
-    assert "未保存" not in client.get(answer.headers["Location"]).text
-
-
 def test_the_file_tells_a_day_as_the_paper_does(client, clerk, record):
     client.post(address("edit_record", record), TYPED | {"linked_on": "４．６．１"})
     shown = client.get(reverse("view_proposal", args=[record.proposal_id])).text

@@ -16,6 +16,7 @@ from records.filings.links import question_url, sheet_url
 from records.filings.pages import filing_of, labels_of
 from records.filings.same_partner import left_sheets
 from records.filings.sheets import PaperSheet, RecordSheet
+from records.filings.unsaved import unsaved_text
 from records.models import OutOfPurposeUseVersion, Proposal, ReviewComment
 from records.planning.deadlines import Deadlines
 from records.planning.draft_deadlines import deadline_of
@@ -138,13 +139,15 @@ class HandOnView(FilingView):
         unsaved = buffering.unsaved(self.user, [*self.records, *self.proposal.papers.in_use()])
         filing = self.get_filing()
         record = filing.shown.record if isinstance(filing.shown, RecordSheet) else None
+        elsewhere = [one for one in unsaved if one.row != record]
         return super().page_context(form) | {
             "filing": filing,
             "return_reason": own_reason(self.proposal, self.comments),
             "record": record,
             "is_untouched": record and is_untouched(record),
             "takes_clauses": record and takes_clauses(record) and not record.is_end,
-            "unsaved": unsaved,
+            "unsaved": elsewhere,
+            "unsaved_text": unsaved_text(self.user, record) if record and elsewhere != unsaved else None,
             "deadline": deadline_of(self.records, Deadlines(self.today)),
         }
 

@@ -159,8 +159,8 @@ def discard_buffer(request: HttpRequest, kind: RecordKind, pk: int) -> HttpRespo
     """一時保存を破棄: back to what was last saved."""
     record = rules.find(records_of(kind), request.user, "discard_buffer", pk=pk)
     buffering.forget(request.user, record)
-    messages.success(request, "一時保存を破棄し、保存済みの内容に戻しました。")
-    return go_to(request, "edit_record", kind=kind, pk=pk)
+    messages.success(request, "一時保存を破棄しました。")
+    return go_to(request, sheet_url(record))
 
 
 @require_POST

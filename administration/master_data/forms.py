@@ -8,7 +8,6 @@ from django import forms
 from django.core.exceptions import NON_FIELD_ERRORS, ValidationError
 from django.db import models
 from django.utils import timezone
-from django.utils.html import format_html
 
 from administration.master_data.registry import Master
 from administration.master_data.services import lock_of
@@ -60,7 +59,7 @@ class MasterForm(WardFormMixin, LastDayForm, forms.ModelForm):
 
     def explain_fallbacks(self) -> None:
         for name, text in self.fallbacks.items():
-            self.fields[name].help_text = format_html("現在の内容：{}", text)
+            self.fields[name].help_text = f"現在の内容：{text}"
 
     @property
     def first_fields(self) -> list[forms.BoundField]:

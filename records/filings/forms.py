@@ -7,7 +7,7 @@ from typing import cast
 from django import forms
 from django.http import QueryDict
 from django.utils import timezone
-from django.utils.html import escape, format_html
+from django.utils.html import format_html
 
 from common.wareki import PartialDate, format_date
 from records.filings.topics import ITEM_FIELDS, Topic, day_field
@@ -151,7 +151,7 @@ class ChangeForm(CellForm):
         for name in _FIRST_DAYS:
             self.form.initial[name] = format_date(day) if day and getattr(record, name) else ""
             self.form[name].label = "変更する日" if getattr(record, name) else _OTHER_PERIOD[name]
-            self.form[name].help_text = _FROM_THIS_DAY + escape(present)
+            self.form[name].help_text = _FROM_THIS_DAY + present
 
     def _refuse_moved_start(self, start: PartialDate) -> None:
         given = self.form.cleaned_data

@@ -3,7 +3,6 @@
 from copy import copy
 
 from django import forms
-from django.utils.html import escape
 
 from common import explicit_answers
 from common.forms import WardModelForm
@@ -36,7 +35,7 @@ def _form_field(field: CustomField, version: FiledVersion) -> forms.Field:
         form_field = forms.MultipleChoiceField(choices=choices, widget=forms.CheckboxSelectMultiple)
     form_field.label = field.label
     form_field.required = False
-    form_field.help_text = escape(field.hint)  # Django takes a help text for HTML
+    form_field.help_text = field.hint
     if field.is_public:
         form_field.help_text += "（公表する項目です）"
     return explicit_answers.ask(form_field, required=False)

@@ -13,6 +13,7 @@ from django.http import HttpRequest, HttpResponse
 from django.shortcuts import redirect, render
 from django.template.loader import render_to_string
 from django.urls import path
+from django.utils.html import format_html
 from django_htmx.http import HttpResponseClientRedirect
 
 from common.forms import WardForm
@@ -29,7 +30,7 @@ class RecordForm(WardForm):
     purpose = forms.CharField(
         label="電算結合の目的",
         widget=forms.Textarea(attrs={"rows": 3}),
-        help_text='資料の「1 概要」と同じ言葉で書く。　<a href="#main">条例第17条</a>',
+        help_text=format_html('資料の「1 概要」と同じ言葉で書く。　<a href="{}">条例第17条</a>', "#main"),
     )
     linked_on = forms.CharField(
         label="結合年月日", help_text="R4.6、令和4年6月1日、2022/6 のどれでもよい。", max_length=20

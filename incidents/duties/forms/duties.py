@@ -5,7 +5,6 @@ from typing import Any, NamedTuple
 
 from django import forms
 from django.forms.boundfield import BoundField
-from django.utils.html import format_html
 
 from common.municipality import localize_lazy
 from incidents.duties.asking import Question
@@ -54,14 +53,13 @@ class AnswerDutiesForm(CaseForm):
                 choices=DutyReply,
                 required=False,
                 widget=forms.RadioSelect,
-                # What was counted is typed by people: it is escaped here, since help texts are not.
-                help_text=format_html("判定（参考）：{}　{}", question.suggestion.reply.label, question.suggestion.why),
+                help_text=f"判定（参考）：{question.suggestion.reply.label}　{question.suggestion.why}",
             )
             self.fields[f"reason_{code}"] = text_box(f"{article}の理由", 2, required=False)
             self.optional_notes |= {f"reply_{code}": "", f"reason_{code}": _need(question)}
             if question.new_items:
                 self.initial[f"reply_{code}"] = None
-                self.fields[f"reply_{code}"].help_text = format_html("{}", question.contradiction)
+                self.fields[f"reply_{code}"].help_text = question.contradiction
 
     @staticmethod
     def of(incident: Incident) -> dict[str, Any]:

@@ -5,7 +5,6 @@ from typing import Any
 
 from django import forms
 from django.forms.boundfield import BoundField
-from django.utils.html import escape
 
 from common import explicit_answers
 from common.leaks import Head, Law
@@ -65,7 +64,7 @@ class DutyQuestionsForm(RowForm, CountForm):
         is_needed = not self._follows_my_number(name) or self.data.get("has_my_number") == DutyReply.YES
         if self._is_by_number(name) and self.has_new_counts:
             is_needed = False  # `clean` knows whether the count answers it
-        field = explicit_answers.question(label, _CHOICES, required=is_needed, help_text=escape(hint))
+        field = explicit_answers.question(label, _CHOICES, required=is_needed, help_text=hint)
         field.error_messages["required"] = f"「{label}」に回答してください。不明な場合は「確認中」を選択します。"
         self.fields[name] = field
         self.needed = self.needed | {name}

@@ -36,7 +36,6 @@ Paper = TypeVar("Paper", bound=Any)
 _NAMING = ("about", "kind", "law")  # the fields of a button that say which paper it drafts
 CHANGE = "change"  # in the desk's query: a paper's form, also where the paper is ready for its 決裁 or issue
 EVENT = "event"  # in the desk's query: the URL of the form for what has ended a wait
-_SERVED = "served"  # in the query of a form that a page has served; a released program lacks it
 _MOVED_ON = "画面を開いた後に、内容または手順が変わりました。保存していません。現在の手順を確認してください。"
 
 
@@ -191,25 +190,6 @@ class Desk(Generic[Paper]):
         self.query.pop(EVENT, None)
         return steps
 
-    def released_buttons(self, button: Button) -> list[Button]:
-        """Return the buttons by which a program may name the step that has `button` now."""
-        return [button]
-
-    def _with_named_step(self, steps: list[Step]) -> list[Step]:
-        """A released program knows nothing of the steps and waits that have since been put before its own."""
-        if self.request.method != "POST" or _SERVED in self.query:
-            return steps
-        for step in steps:
-            if step.button and step.is_open and (step.wait or not step.optional):
-                for button in self.released_buttons(step.button):
-                    if self.key_of(button) == self.query.get("step"):
-                        return leading(steps, step, button)
-        return steps
-
-    def _opens_form(self, step: Step) -> bool:
-        """A wait shows no form, but takes the POST of a program that names its step."""
-        return not self.is_standby and (step.wait is None or self.request.method == "POST")
-
     @property
     def is_standby(self) -> bool:
         """There no look can be logged, and no form be saved."""
@@ -227,9 +207,9 @@ class Desk(Generic[Paper]):
     def respond(self) -> HttpResponse:
         """303 once the step is taken, which htmx follows in place; 409 where it is no longer the next."""
         request = self.request
-        steps = self._with_named_step(self._with_event(self.get_steps()))
+        steps = self._with_event(self.get_steps())
         shown: dict[str, Any] | None = {}
-        if (now := current(steps)) and now.button and self._opens_form(now):
+        if (now := current(steps)) and now.button and now.wait is None and not self.is_standby:
             key = self.query["step"] = self.key_of(now.button)
             with refusals_as_message(request):  # a form that cannot be made must not hide the case
                 is_same = request.method != "POST" or request.GET.get("step") == key
@@ -268,7 +248,7 @@ class Desk(Generic[Paper]):
                 step.finish(step.take(form))
                 return None
         form = step.renewed_form() if step.stale else form
-        query = urlencode({_SERVED: "1"} | self.query, safe="/")
+        query = urlencode(self.query, safe="/")
         posts_to = f"{reverse(self.advance_route, args=[self.case.pk])}?{query}"
         context = step.get_context_data(form=form, stale_page=step.stale, inline=posts_to, route=step.route)
         if EVENT in self.query:

@@ -5,16 +5,13 @@ from typing import Any
 
 from django import forms
 
-from common.explicit_answers import question
 from common.validators import reason_text
 from dispatches.models import Dispatch, Way
 from dispatches.services.issues import Particulars
 from web.forms import ReasonForm, StepForm, area, day_box
 from web.paper_approvals import confirmation_field
 
-SENT = "now"
-LATER = "later"
-ISSUING = "issuing"  # the field by which a page of issue says what it does; a released POST has none
+ISSUING = "issuing"  # the field by which a page of issue says what it does
 PRINT = "print"  # 発出して印刷
 LEFT = "left"  # the paper went out before it was entered here
 
@@ -47,22 +44,9 @@ def left_fields(ways: Sequence[str]) -> dict[str, forms.Field]:
     return {"sent_on": day, "means": _way_cards(ways, "送付の方法"), **_tracking(ways)}
 
 
-def released_fields(ways: Sequence[str]) -> dict[str, forms.Field]:
-    """Return the fields of a released POST, which issues and sends at once. Without any, it counts as sent."""
-    means = _way_cards(ways, "送付の方法")
-    means.required = False
-    return {
-        "sending": question("送付", [(SENT, "送付した"), (LATER, "まだ送付していない")]),
-        "sent_on": day_box("送付日", required=False),
-        "means": means,
-        **_tracking(ways),
-    }
-
-
 def take_particulars(given: dict[str, Any]) -> Particulars:
     """Remove those fields from a form's cleaned data."""
     return Particulars(
-        sends_later=given.pop("sending", "") == LATER,
         sent_on=given.pop("sent_on", None),
         way=given.pop("means", ""),
         tracking_number=given.pop("tracking_number", ""),

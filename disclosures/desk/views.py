@@ -38,7 +38,7 @@ from disclosures.letters.views import gaps_to_mend
 from disclosures.models import DisclosureRequest, Letter, LetterKind, LetterStatus, Method, OutcomeKind, RequestStatus
 from disclosures.requesters.services.people import note_visit
 from disclosures.requesters.views.guarding import confidential
-from dispatches.desk import CHANGE, EVENT, Desk, leading
+from dispatches.desk import CHANGE, Desk, leading
 from dispatches.models import Approval, Status
 from dispatches.services.approvals import Standing
 from organization import rules
@@ -47,7 +47,7 @@ from web.editing import FormStep
 from web.refusals import refusals_as_message
 from web.routes import Route
 from web.sheets import sheet_html
-from web.steps import Button, Link, Step, awaited, current
+from web.steps import Button, Step, awaited, current
 
 _DECIDING = (StepCode.DECIDE, StepCode.APPROVAL)
 _OPEN, _RECEIPTS = "open", ("file_appeal", "file_inaction_appeal")  # in the query, the URL of one of these routes
@@ -110,9 +110,6 @@ class RequestDesk(Desk[Letter]):
         steps, change = steps_of(self.case, self.may, today), self.progress.button("変更", "decide_request")
         self.is_appealed = awaited(one for one in steps if one.code == StepCode.APPEAL) is not None
         self.wait = present_wait(steps)
-        skips_wait = self.request.method == "POST" and EVENT not in self.query
-        if skips_wait and (named := _named_execution(steps, self.query.get("step", ""))):
-            return named
         is_asked = CHANGE in self.query and (draft or KIND in self.query) and self.asked in (None, letter_of(draft))
         if is_asked and change and self.query.get("step", change.url) == change.url:
             step = next((one for one in steps if one.code in _DECIDING), Step("決定案の変更", paper=letter_of(draft)))
@@ -204,16 +201,6 @@ def _encloses_cost(letter: Letter | None) -> bool:
         return False
     is_granted = letter.outcome is not None and letter.outcome.kind in SHOWING and letter.outcome.is_as_wished
     return bool(is_granted and letter.case.wished_method == Method.SENDING)
-
-
-def _named_execution(steps: list[Step], url: str) -> list[Step] | None:
-    """A released program posts an execution to the desk, whichever event the wait before it expects."""
-    for step in steps:
-        if step.code == StepCode.EXECUTE and step.wait and step.button:
-            for event in (Link(step.button.label, step.button.url), *step.wait.events):
-                if event.url.partition("?")[0] == url and Route.of(url).name == "execute_disclosure":
-                    return leading(steps, step, Button(event.label, url))
-    return None
 
 
 def _is_being_written(letter: Letter, *, decides: bool) -> bool:

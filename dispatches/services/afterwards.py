@@ -35,7 +35,7 @@ def mark_sent(dispatch: Dispatch, day: date, way: str, on: date) -> None:
 
 @transaction.atomic
 def record_sending(
-    dispatch: Dispatch, *, sent_on: date, way: str, on: date, actor: Actor, tracking_number: str | None = None
+    dispatch: Dispatch, *, sent_on: date, way: str, on: date, actor: Actor, tracking_number: str = ""
 ) -> Dispatch:
     """送付の登録, or its correction: what the paper tells counts as told on that day.
 
@@ -47,8 +47,7 @@ def record_sending(
     if dispatch.is_returned and dispatch.paper_kind.resends_as_new(row):
         raise OtherStage("返戻された書類です。宛先を確認し、書類のページの「再送の書類を作成」で送り直してください。")
     before = dispatch.sent_on
-    if tracking_number is not None:
-        dispatch.tracking_number = tracking_number
+    dispatch.tracking_number = tracking_number
     mark_sent(dispatch, sent_on, way, on)
     require_sent_after_approval(dispatch, row, "sent_on")
     return _follow(save(dispatch, actor, "record_sending"), row, before, on, actor)

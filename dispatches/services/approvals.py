@@ -193,7 +193,7 @@ def mark_requested(dispatch: Dispatch, on: date, actor: Actor) -> None:
 
 
 def department_of(dispatch: Dispatch, on: date, actor: Actor) -> Department | None:
-    """The issuing department: in which `actor` has the role that issues it; for a program, the office."""
+    """The issuing department: in which `actor` has the role that issues it; for the system, the office."""
     charges = rules.charges(actor, dispatch.paper_kind.action) or Assignment.objects.as_of(on).filter(role=Role.OFFICE)
     return next((charge.department for charge in charges), None)
 

@@ -77,7 +77,7 @@ class ApproveDispatchView(DispatchFormView):
         return {"seen": approvals.digest_of(self.object, "".join(pages_of(self.bundle)))}
 
     def perform(self, form: Any) -> Any:
-        return self.call_service(seen=form.cleaned_data["seen"] or None, comment=form.cleaned_data["reason"])
+        return self.call_service(seen=form.cleaned_data["seen"], comment=form.cleaned_data["reason"])
 
     def page_context(self, form: Any) -> dict[str, Any]:
         dispatch = self.object
@@ -196,7 +196,7 @@ class RecordSendingView(DispatchFormView):
     @transaction.atomic
     def perform(self, form: SendingForm) -> Dispatch:
         given = form.cleaned_data
-        number = given.get("tracking_number") if "tracking_number" in form.data else None  # a released POST has none
+        number = given.get("tracking_number", "")  # only a paper that may go by 書留 has the field
         dispatch: Dispatch = self.call_service(sent_on=given["sent_on"], way=given["way"], tracking_number=number)
         kind = dispatch.paper_kind
         self.sequel = kind.take_sending_answers(kind.get(dispatch.row), given, self.today, self.user)

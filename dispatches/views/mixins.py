@@ -14,11 +14,10 @@ from django.urls import reverse
 from django.utils import timezone
 from django.utils.functional import cached_property
 
-from common.explicit_answers import ask
 from common.views import go_to
 from dispatches import kinds, omissions
 from dispatches.bundles import sheets_html
-from dispatches.forms import ISSUING, LEFT, PRINT, SENT, approval_fields, left_fields, released_fields, take_particulars
+from dispatches.forms import ISSUING, LEFT, PRINT, approval_fields, left_fields, take_particulars
 from dispatches.kinds import Options
 from dispatches.models import SUBMITTED, Approval, Dispatch, Mode, approval_mode
 from dispatches.numbers import NUMBER, number_field
@@ -78,15 +77,12 @@ class IssueMixin(ServiceFormView):
 
     @cached_property
     def issuing(self) -> str:
-        """Return PRINT or LEFT; nothing for a released POST, and for a kind that has no PDF to print."""
+        """Return PRINT or LEFT; nothing for a kind that has no PDF to print."""
         if not self.standing.kind.print_route:
             return ""
-        sent = self.request.POST
-        if self.request.method != "POST":
-            return LEFT if self.opens_as_left() and self.standing.may_issue else PRINT
-        if "sending" in sent or ISSUING not in sent:
-            return ""
-        return LEFT if sent[ISSUING] == LEFT else PRINT
+        if self.request.method == "POST":
+            return LEFT if self.request.POST.get(ISSUING) == LEFT else PRINT
+        return LEFT if self.opens_as_left() and self.standing.may_issue else PRINT
 
     def opens_as_left(self) -> bool:
         return self.request.GET.get(ISSUING) == LEFT
@@ -144,21 +140,11 @@ class IssueMixin(ServiceFormView):
             form.needed = form.needed | {"approved_on", "approver"} if is_needed else form.needed
         if self.issuing:
             form.fields[ISSUING] = forms.CharField(widget=forms.HiddenInput, initial=self.issuing)
-        elif ways and (standing.may_issue or "sending" in form.data):
-            form.fields |= released_fields(ways)
-            form.needed = form.needed | {"sending"}
-            ask(form.fields["means"], required=form.data.get("sending") == SENT and SUBMIT not in form.data)
-            ask(form.fields["sending"], required=SUBMIT not in form.data)  # a 決裁依頼 sends nothing
-        if "issued_on" in form.fields and not self._asks_day(form):
+        is_published_already = self.has_left and not standing.kind.ways
+        if "issued_on" in form.fields and not is_published_already:
             del form.fields["issued_on"]
             self.omits_day = True
         return form
-
-    def _asks_day(self, form: StepForm) -> bool:
-        """Only a program names the day of issue, and the page of a publication that is out already."""
-        if self.has_left and not self.standing.kind.ways:
-            return True
-        return "issued_on" in form.data or (form.is_bound and ISSUING not in form.data)
 
     def _offer_joint_approval(self, form: forms.BaseForm) -> None:
         lead = self.standing.kind.issued_lead(self.object)
@@ -219,8 +205,7 @@ class IssueMixin(ServiceFormView):
             with page_versions.guard(self.request, self.get_shown_rows, self.route):
                 submit_paper(self.paper_kind, self.object, options=self.typed_options, on=self.today, actor=self.user)
             return self.object
-        is_from_page = "sending" in data or bool(self.issuing)  # a program is not asked
-        if is_from_page and "number_checked" not in data and self._question_number(form):
+        if "number_checked" not in data and self._question_number(form):
             raise ValidationError({"number_checked": "文書番号を改めるか、同じ番号でよいことを確認してください。"})
         return super().take(form)
 

@@ -18,7 +18,6 @@ from dispatches.forms import ISSUING, LEFT
 from dispatches.models import Approval
 from dispatches.services.approvals import Standing, present_stage
 from dispatches.steps import UNDER_WAY
-from incidents.cases.lacking import DUTIES
 from incidents.cases.related_steps import related_links, with_related
 from incidents.cases.steps import Progress
 from incidents.cases.views.answering import INCIDENTS
@@ -26,7 +25,6 @@ from incidents.cases.views.case import case_context
 from incidents.cases.views.similar import similar_panel
 from incidents.desk.bends import BENDS
 from incidents.desk.paper_form import WritePaper
-from incidents.duties.steps import OPEN_ONLY
 from incidents.models import LEAK_REPORTS, Statement, StatementKind, StatementStatus, TimelineEvent
 from incidents.statements.checks import missing_parts, needs_wording
 from incidents.statements.choices import has_unseen_choices
@@ -170,14 +168,7 @@ class IncidentDesk(Desk[Statement]):
 
     def key_of(self, button: Button) -> str:
         """The fields of a paper's form follow from the facts, so another version of the case is another step."""
-        key = super().key_of(button).removesuffix(f"?only={OPEN_ONLY}")  # as a released POST names the judgement
-        return f"{key} {self.case.lock}"
-
-    def released_buttons(self, button: Button) -> list[Button]:
-        """The judgement once began with a short form of the unknown facts."""
-        if Route.of(button.url).name != "answer_duties" or "edit_incident" not in self.may:
-            return [button]
-        return [button, replace(button, url=reverse("edit_incident", args=[self.case.pk], query={"only": DUTIES}))]
+        return f"{super().key_of(button)} {self.case.lock}"
 
     def form_step(self, step: Step, button: Button) -> FormStep | None:
         """None beside another paper that was asked for."""

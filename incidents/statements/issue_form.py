@@ -5,9 +5,7 @@ from typing import Any
 from django import forms
 from django.utils import timezone
 
-from common.explicit_answers import ask, was_asked
 from common.wareki import format_date
-from dispatches.forms import LATER
 from incidents.duties.forms.tellings import MOST_PERSONS
 from incidents.models import LEAK_REPORTS, Reach, Statement
 from incidents.statements.paper_kind import RECIPIENTS
@@ -23,18 +21,12 @@ class IssueForm(CaseForm):
         label="外字・未対応文字を〓で印刷する",
         required=False,
     )
-    facts_checked = forms.BooleanField(widget=forms.HiddenInput, required=False)  # a released POST may send it
     lock = forms.IntegerField(widget=forms.HiddenInput)
 
     def __init__(self, *args: Any, statement: Statement, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
-        ask(self.fields["issued_on"], required=False)
         if statement.kind in RECIPIENTS:
             self._ask_about_telling(statement)
-
-    def arguments(self) -> dict[str, Any]:
-        """The day of a released POST may still give way to that of the sending."""
-        return super().arguments() | {"keeps_day": was_asked(self, "issued_on")}
 
     def _ask_about_telling(self, statement: Statement) -> None:
         is_report = statement.kind in LEAK_REPORTS
@@ -66,12 +58,6 @@ class IssueForm(CaseForm):
                 initial=number,
                 help_text="空欄は全員です。一部の本人に送る場合は、残りの通知が「対応の手順」に残ります。",
             )
-
-    def clean(self) -> dict[str, Any]:
-        """A day of sending is not dropped silently."""
-        if self.cleaned_data.get("sending") == LATER and self.cleaned_data.get("sent_on"):
-            self.add_error("sending", "送付日が入力されています。送付済みの場合は、その旨を選択してください。")
-        return self.cleaned_data
 
     @classmethod
     def of(cls, statement: Statement) -> dict[str, Any]:

@@ -13,7 +13,7 @@ from django.db.models import Model
 from common.wareki import format_date
 from dispatches import errors, kinds
 from dispatches.models import Dispatch
-from dispatches.services import approvals, issues, orphans
+from dispatches.services import approvals, issues
 from dispatches.services.issues import NO_PARTICULARS, Particulars
 from dispatches.services.rows import of_draft
 from files import issued
@@ -315,7 +315,6 @@ def issue_statement(
     reach: str = "",
     publishes: bool = False,
     posts: bool = False,
-    keeps_day: bool = False,
 ) -> Statement:
     """書類の発出: the sheet as it stands is kept as PDF and never changes again; `on` is today.
 
@@ -323,7 +322,7 @@ def issue_statement(
     速報, 確報 or 本人通知 is listed once it is sent; `persons` of them by `means`. Raises NoLongerDraft, StaleEdit,
     WrongIssueDay, WrongPaperDay, NotOwed, NotJoinable, Incomplete, Unfilled, PartsMissing, NamesStaff, FactsChanged,
     HeadsUndecided, NotApproved, MissingGlyphs, ValidationError (more `persons` than the group `reach` has).
-    An approved paper is dated when it leaves. With `keeps_day`, a past `issued_on` is refused in place of being moved.
+    An approved paper is dated when it leaves.
     """
     row = _locked(statement, actor, "issue_statement")
     row.check_lock(lock)
@@ -338,8 +337,6 @@ def issue_statement(
     with issues.issue(
         row.PAPER_KIND, row, issued_on=issued_on, on=on, actor=actor, particulars=particulars
     ) as dispatch:
-        if keeps_day and issued_on not in (on, dispatch.issued_on):
-            raise _other_day(dispatch, issued_on, on)
         dispatch.options = {"records_telling": records_telling, "persons": persons, **departure}
         if publishes:  # its sending then records the day of publication too
             dispatch.options["publishes"] = True
@@ -368,16 +365,6 @@ def _require_nothing_later(row: Statement, left_on: date | None, on: date) -> No
     """Refuse a text that tells what happened after the paper left. `set_day` does so for a draft of another date."""
     if left_on == row.paper_day != on and (found := _changes(row, row.paper_day)):
         raise FactsChanged(found)
-
-
-def _other_day(dispatch: Dispatch, typed: date, on: date) -> ValidationError:
-    today = f"本日（{format_date(on)}）"
-    if dispatch.approved_on and typed < dispatch.approved_on:
-        words = f"発出日は、決裁日（{format_date(dispatch.approved_on)}）から{today}までの日にしてください。"
-    else:
-        words = "書類の日付は、送付する日になります。"
-        words += f"発出日を{today}にするか、送付済みとして送付日に同じ日を入力してください。"
-    return ValidationError({"issued_on": words})
 
 
 def require_ready(statement: Statement, on: date, actor: Actor) -> None:
@@ -409,9 +396,6 @@ def _require_fit(row: Statement, issued_on: date, on: date) -> None:
 @transaction.atomic
 def drop_statement(statement: Statement, *, reason: str, actor: Actor) -> Statement:
     """書類の取りやめ: it stays with its reason. Raises NoLongerDraft, ReasonRequired."""
-    if orphans.has_ended(Statement.PAPER_KIND, statement):
-        rules.require(actor, "drop_statement", statement.incident)
-        return Statement.objects.get(pk=statement.pk)
     row = _locked(statement, actor, "drop_statement")
     return issues.drop(row, actor=actor, action="drop_statement", reason=reason)
 

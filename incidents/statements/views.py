@@ -326,7 +326,7 @@ class IssueStatementView(IssueMixin, WordedStatementView):
     def get_form(self, form_class: Any = None) -> Any:
         """What its sending will publish is settled with the paper."""
         form = super().get_form(form_class)
-        if not (self.standing.may_issue or "sending" in form.fields):
+        if not self.standing.may_issue:
             return form
         if published_with(self.object):
             form.fields["publishes"] = forms.BooleanField(widget=forms.HiddenInput, required=False, initial=True)

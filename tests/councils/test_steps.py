@@ -58,6 +58,7 @@ def test_a_coming_meeting_is_led_from_its_notice_to_its_packet(secretary):
     page = secretary.get(convene)
     assert "所在地と電話番号が未設定" in page.content.decode()
     given = {"issuer": page.context["form"]["issuer"].value(), "text": "資料は後日送付します。"}
+    given["issuing"] = "print"
     again = secretary.post(convene, given | {"previewed": page.context["previewed"]})
     assert (again.status_code, Convocation.objects.exists()) == (200, False)
     assert secretary.post(convene, given | {"previewed": again.context["previewed"]}).status_code == 303
@@ -149,12 +150,12 @@ def test_a_refused_notice_keeps_its_button_and_its_message_follows_the_sending(s
     url = reverse("convene_meeting", args=[coming.pk])
     button = "//form[@id='page-form']//button[contains(., '発出')]"
     assert html.fromstring(secretary.post(url, {"reply_by": "不明"}).text).xpath(button)
-    refusal = secretary.post(url, {"sending": "now", "means": "none"})
-    assert (refusal.status_code, len(html.fromstring(refusal.text).xpath(button))) == (422, 1)
-    given = {"sending": "later", "previewed": refusal.context["previewed"]}
+    refusal = secretary.post(url, {"issuing": "left", "means": "none"})
+    assert (refusal.status_code, "送付済みとして登録" in refusal.text) == (422, True)
+    given = {"issuing": "print", "previewed": refusal.context["previewed"]}
     assert secretary.post(url, given).status_code == 303
     assert "PDFを開いて印刷" in secretary.get(coming.get_absolute_url()).text
-    sent = secretary.post(url, {"sending": "now", "means": "letter"})
+    sent = secretary.post(url, {"issuing": "left", "sent_on": timezone.localdate(), "means": "letter"})
     assert "送付を登録しました" in secretary.get(sent["Location"]).text
 
 
@@ -163,7 +164,7 @@ def test_an_unsent_notice_of_a_moved_meeting_is_not_offered_for_sending(secretar
     told(coming)
     coming.store_as(SYSTEM, action="edit_meeting", starts_at=time(10))
     url = reverse("convene_meeting", args=[coming.pk])
-    secretary.post(url, {"sending": "later"})
+    secretary.post(url, {"issuing": "print"})
     assert len(tasks(staff, "papers_to_send")) == 1
     coming.refresh_from_db()
     coming.store_as(SYSTEM, action="edit_meeting", **change)

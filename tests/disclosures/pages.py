@@ -27,11 +27,15 @@ def desk_form(response):
 
 
 def usual_answers(response):
-    """Return the answers of an officer who follows the departments' opinion, and has posted the letter."""
+    """Return the answers of an officer who follows the departments' opinion."""
     _, served = desk_form(response)
     answers = {}
-    if served.get("issuing") == "print":  # as a released POST, which issues and sends at once
-        answers |= {"sending": "now", "means": "letter"}
     if "found-seen" in served and (kind := response.context["form"].suggested_kind):
         answers["kind"] = kind
     return {name: answer for name, answer in answers.items() if not served.get(name)}
+
+
+def post_issued_letter(client, response):
+    """Enter that the letter was posted today, on the page to which its issue has led."""
+    action, values = desk_form(client.get(response["Location"]))
+    return client.post(action, values | {"way": "letter"})

@@ -9,7 +9,6 @@ from disclosures.appeals.services.course import file_appeal, rule_appeal
 from disclosures.cases.services.closing import close_request, reopen_request
 from disclosures.cases.steps import steps_of
 from disclosures.decisions.services.deciding import notify_outcome, remove_outcome
-from disclosures.letters.services import drop_letter
 from disclosures.models import DayBand, OutcomeKind, Proves, Ruling
 from disclosures.requesters.services.deaths import record_death, revoke_death
 from disclosures.requesters.services.people import Proof
@@ -102,7 +101,6 @@ def test_a_decision_whose_letter_is_still_a_draft_gives_way_to_the_death():
     assert (case.status, [one.kind for one in case.outcomes.standing()]) == ("deceased", [OutcomeKind.DECEASED])
     with pytest.raises(DomainError):
         letters.issued(draft)
-    drop_letter(draft, actor=SYSTEM)
     close_request(case, retention_years=1, **BY)
 
 

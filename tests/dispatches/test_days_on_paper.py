@@ -70,7 +70,7 @@ def test_no_answer_makes_an_approval_older_than_the_finding_of_the_leak():
 def test_the_page_of_issue_asks_about_a_day_long_past():
     choose(Mode.RECORDED)
     client, url = browser(person(Role.SECRETARIAT)), reverse("convene_meeting", args=[meeting().pk])
-    typed = {"approved_on": TODAY - timedelta(31), "approver": "総務部長"}
+    typed = {"issuing": "print", "approved_on": TODAY - timedelta(31), "approver": "総務部長"}
     asked = client.post(url, typed)
     assert (BOX in client.get(url).text, asked.status_code, BOX in asked.text) == (False, 422, True)
     assert client.post(url, typed | {"is_day_confirmed": "on"}).status_code == 303

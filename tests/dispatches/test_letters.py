@@ -250,17 +250,14 @@ def test_a_letter_of_a_cancelled_decision_says_so_wherever_it_is_listed(desk):
     assert tasks(desk.clerk, "papers_to_send") == []
 
 
-def test_a_number_in_use_is_questioned_but_not_of_a_released_post(desk):
+def test_a_number_in_use_is_questioned(desk):
     issue(desk.letter)
     second, clerk = edited(drafted(decided().case), number="６総第 1号"), browser(desk.clerk)
     url = page("issue_letter", second)
     form = {name: value for name, value in boxes(clerk, url).items() if name != "number_checked"}
-    form |= {"sending": "now", "means": "letter"}
+    form |= {"issuing": "left", "means": "letter"}
     form["sent_on"] = day = second.paper_day + timedelta(1)
     assert "同じ番号でよい" in clerk.post(url, form).text
-    with rolled_back():
-        assert clerk.post(url, {"lock": second.lock}).status_code == 303
-        assert notified_on(second) == second.paper_day
     assert clerk.post(url, form | {"number_checked": "on"}).status_code == 303
     assert (notified_on(second), dispatch_of(second).way) == (day, "letter")
     assert clerk.get(reverse("dispatch_list")).text.count("文書番号の重複") == 2

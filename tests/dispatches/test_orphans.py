@@ -8,7 +8,7 @@ from django.urls import reverse
 from audits.services.planning import drop_audit
 from councils.meetings.services.meetings import cancel_meeting
 from disclosures.decisions.services.deciding import remove_outcome
-from disclosures.letters.services import drop_letter, issue_letter
+from disclosures.letters.services import issue_letter
 from disclosures.models import OutcomeKind
 from dispatches.errors import OtherStage
 from dispatches.models import Dispatch
@@ -72,7 +72,7 @@ def test_after_a_cancelled_full_disclosure_the_desk_prints_the_decision_that_was
             partial = edited(drafted(in_state(again(case), "decided")), number="6総第2号")
             approved(partial, desk, partial.paper_day)
             action, values = desk_form(clerk.get(case.get_absolute_url(), {"letter": partial.pk}))
-            sending = {"sending": "now", "means": "letter", "sent_on": partial.paper_day}
+            sending = {"issuing": "left", "means": "letter", "sent_on": partial.paper_day}
             page = clerk.get(clerk.post(action, values | sending)["Location"])
             assert ("発出し、送付を登録しました" in page.text, "PDFを印刷して送付" in page.text) == (True, False)
             for shown in (page.text, clerk.get(case.get_absolute_url()).text):
@@ -83,7 +83,7 @@ def test_after_a_cancelled_full_disclosure_the_desk_prints_the_decision_that_was
 def test_the_draft_of_a_cancelled_decision_is_dropped_with_its_request_for_approval(desk):
     dispatch = submitted(desk.letter, desk)
     remove_outcome(desk.letter.outcome, **WHY)
-    assert (dispatch_of(desk.letter).status, drop_letter(desk.letter, actor=SYSTEM).status) == ("dropped", "dropped")
+    assert (dispatch_of(desk.letter).status, desk.letter.stage) == ("dropped", "dropped")
     assert tasks(desk.head, "papers_to_approve") == []
     assert "取りやめました" in Notice.objects.filter(user=desk.clerk).get().text
     with refused(OtherStage):

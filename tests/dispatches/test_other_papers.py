@@ -137,8 +137,15 @@ def test_an_audit_paper_is_approved_within_the_audit(desk):
         choose(Mode.RECORDED)
         with refused(ValidationError, "監査対象"):
             audit_papers.issued(paper, particulars=Particulars(approved_on=paper.paper_day, approver="住宅課長"))
-    assert browser(auditor).post(tasks(auditor, "papers_to_approve")[0].url).status_code == 303
+    assert approve_on_the_page(auditor).status_code == 303
     assert audit_papers.issued(paper).stage == "sent"
+
+
+def approve_on_the_page(approver):
+    client = browser(approver)
+    url = tasks(approver, "papers_to_approve")[0].url
+    assert client.post(url).status_code == 422  # without the digest of the page that was read
+    return client.post(url, {"seen": client.get(url).context["seen"]})
 
 
 def test_an_audit_paper_is_submitted_from_its_own_page_and_its_page_of_issue_opened_once(desk):
@@ -149,7 +156,7 @@ def test_an_audit_paper_is_submitted_from_its_own_page_and_its_page_of_issue_ope
     assert 'value="as_offered"' in clerk.get(paper.get_absolute_url()).text
     assert clerk.post(url, AS_OFFERED)["Location"] == paper.get_absolute_url()
     assert "監査の担当者に決裁を依頼しました" in clerk.get(paper.get_absolute_url()).text
-    assert browser(auditor).post(tasks(auditor, "papers_to_approve")[0].url).status_code == 303
+    assert approve_on_the_page(auditor).status_code == 303
     assert tasks(desk.clerk, "papers_to_send")[0].url == url
     assert clerk.post(url, boxes(clerk, url))["Location"] == reverse("record_sending", args=[paper.dispatch_key])
     assert (dispatch_of(paper).status, dispatch_of(paper).paper_day) == ("issued", TODAY)

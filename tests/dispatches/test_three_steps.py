@@ -49,6 +49,14 @@ def press(desk, **typed):
     return desk.browser.post(url, served | typed)
 
 
+def test_no_post_issues_and_sends_at_once_by_leaving_out_a_field(desk):
+    url, served = desk_form(opened(desk))
+    typed = served | {"sending": "now", "means": "letter", "sent_on": desk.letter.paper_day}
+    without_field = {name: value for name, value in typed.items() if name != "issuing"}
+    assert (desk.browser.post(url, without_field).status_code, desk.letter.stage) == (422, "draft")
+    assert (desk.browser.post(url, typed).status_code, desk.letter.stage) == (303, "issued")
+
+
 def test_issuing_asks_nothing_dates_the_letter_today_and_sends_nothing(desk):
     letter = desk.letter
     assert letter.paper_day < TODAY

@@ -72,7 +72,8 @@ def send_next(office, incident, label):
     press(office, incident, label)
     paper = complete(Statement.objects.latest("pk"))
     url = page("issue_statement", paper)
-    assert office.post(url, boxes(office, url) | {"sending": "now", "means": "mail"}).status_code == 303
+    left = {"issuing": "left", "sent_on": TODAY, "means": "mail", "posts": "False"}
+    assert office.post(url, boxes(office, url) | left).status_code == 303
     return paper
 
 

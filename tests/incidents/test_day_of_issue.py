@@ -14,7 +14,7 @@ from incidents.statements.composition import DONE
 from incidents.statements.paper_kind import STATEMENTS
 from tests.dispatches import desk as approval
 from tests.incidents.pages import boxes
-from tests.incidents.test_desk import TODAY, _people, leak, opened, press, send
+from tests.incidents.test_desk import TODAY, _people, leak, opened, press
 from tests.incidents.test_statements import complete, drafted, texts
 from tests.upgrade.finishing import words
 from tests.wards import shared
@@ -71,19 +71,15 @@ def test_a_draft_of_today_is_composed_anew_for_its_true_day_and_cannot_be_backda
     assert DONE not in texts(report)["measures"]
 
 
-def test_a_day_before_the_approval_is_refused_and_a_released_post_is_still_moved(people):
+def test_no_day_of_issue_is_taken_from_a_post(people):
     approval.choose()
     office, head = people
     incident = leak()
     press(office, incident, "保存して決裁依頼", number="第1号", paper_day=EARLIER, text_finder="受信者")
     press(head, incident, "決裁")
-    typed = {"issued_on": EARLIER, "sending": "now", "means": "mail"}
-    refused = send(office, opened(office, incident), "発出して印刷", **typed, **{"issued_on-asked": "1"})
-    assert (refused.status_code, "発出日は、決裁日" in refused.text) == (422, True)
-
     report = Statement.objects.get()
     url = reverse("issue_statement", args=[incident.pk, report.pk])
-    assert office.post(url, typed | {"lock": report.lock}).status_code == 303
+    assert office.post(url, {"issuing": "print", "issued_on": EARLIER, "lock": report.lock}).status_code == 303
     assert Statement.objects.get().issued_on == TODAY
 
 

@@ -66,7 +66,7 @@ def test_a_fact_that_is_being_looked_into_is_a_wait_and_is_asked_alone_afterward
     assert duties_of(Incident.objects.get(), TODAY).is_free
 
 
-def post_as_released(officer, incident, route, values, query=""):
+def post_to_desk(officer, incident, route, values, query=""):
     incident.refresh_from_db()
     step = f"{reverse(route, args=[incident.pk])}{query} {incident.lock}"
     url = reverse("advance_incident", args=[incident.pk], query={"step": step})
@@ -79,20 +79,10 @@ def report_more(incident):
     )
 
 
-@pytest.mark.parametrize("has_new_facts", [False, True])
-def test_a_released_post_to_the_desk_answers_only_its_heads(officer, has_new_facts):
-    incident = known(figures="150名分", **CLEAR)
-    if has_new_facts:
-        report_more(incident)
-    post_as_released(officer, incident, "answer_duties", {"reply_rule43-4": "yes"})
-    assert list(incident.duty_answers.values_list("head", "reply")) == [("rule43-4", "yes")]
-    assert bool(tasks(officer, "new_facts")) == has_new_facts
-
-
-def test_a_released_post_to_the_desk_enters_the_unknown_facts(officer):
+def test_the_desk_takes_no_step_that_it_does_not_show(officer):
     incident = known()
-    post_as_released(officer, incident, "edit_incident", ALL_NO, "?only=duties")
-    assert Incident.objects.get().has_special_care is False
+    post_to_desk(officer, incident, "edit_incident", ALL_NO, "?only=duties")
+    assert Incident.objects.get().has_special_care is None
 
 
 def test_a_page_that_was_opened_before_new_facts_came_saves_nothing(officer):

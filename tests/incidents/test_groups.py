@@ -64,7 +64,8 @@ def test_a_second_notice_to_the_same_persons_adds_nobody(office):
     url = page("issue_statement", complete(drafted(incident, NOTICE)))
     assert "通知済みの本人" in office.get(url).text
     assert "対象となる本人は60人" in post(office, url, persons="61", reach="told").text
-    assert post(office, url, persons="60", reach="told", number_checked="on", sending="now").status_code == 303
+    left = {"issuing": "left", "sent_on": TODAY, "means": "letter"}
+    assert post(office, url, persons="60", reach="told", number_checked="on", **left).status_code == 303
     assert numbers(incident) == (60, 0, 0, 60)
     assert "通知済み60人、未通知60人。個人情報の保護" in listed(office, incident)["本人への通知"].note
     with refused(StillOpen, match="残りの60名分"):

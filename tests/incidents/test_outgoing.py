@@ -178,7 +178,7 @@ def test_issuing_shows_the_finished_page_and_is_refused_with_links_while_a_part_
     edit, issue = page("edit_statement", statement), page("issue_statement", statement)
     whole = boxes(office, statement)
     assert office.post(edit, whole | {"number": "", "text_finder": "調査中"}).status_code == 303
-    refused = office.post(issue, {"issued_on": "R6.5.10", "lock": statement.lock + 1})
+    refused = office.post(issue, {"issuing": "print", "lock": statement.lock + 1})
     said = refused.content.decode()
     assert (refused.status_code, f'{edit}#id_number"' in said, f'{edit}#id_text_finder"' in said) == (422, True, True)
     assert office.post(edit, whole | {"number": " ", "lock": statement.lock + 1}).status_code == 303

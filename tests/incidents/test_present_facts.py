@@ -92,7 +92,7 @@ def test_a_notice_covers_those_it_is_sent_to_and_the_next_is_offered_for_the_res
     url = page("issue_statement", complete(drafted(changed(incident, "8,000名分"), NOTICE)))
     given = boxes(office, url)
     assert str(given["persons"]) == "7800"
-    assert office.post(url, given | {"sending": "now", "means": "letter"}).status_code == 303
+    assert office.post(url, given | {"issuing": "left", "sent_on": TODAY, "means": "letter"}).status_code == 303
     assert not duties(incident).notice.is_open
 
 

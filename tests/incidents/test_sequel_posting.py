@@ -50,7 +50,7 @@ def issue_sequel(officer, typed, status=303):
     url = page("issue_statement", sequel)
     shown = boxes(client, url)
     assert not shown.get("posts")
-    response = client.post(url, shown | {"sending": "now", "means": "web"} | typed)
+    response = client.post(url, shown | {"issuing": "left", "sent_on": TODAY, "means": "web"} | typed)
     assert response.status_code == status
     return sequel, response
 
@@ -65,7 +65,7 @@ def test_only_the_public_page_is_owed_the_recovery_and_the_sequel_goes_on_it(off
     printed = texts(first)
     assert owed() == ["posting"]
     assert DeskUser(officer).visit(first.incident).present_step == "公表ページのプレスリリースの更新"
-    _, refused = issue_sequel(officer, {"posts-asked": "1"}, 422)
+    _, refused = issue_sequel(officer, {}, 422)
     assert list(refused.context["form"].errors) == ["posts"]
     issue_sequel(officer, {"posts": "True"})
     assert public_page().index(RECOVERED) < public_page().index("一部を回収")
@@ -98,9 +98,8 @@ def test_a_correction_of_the_page_keeps_the_first_release_under_its_posted_seque
     assert ReleasePosting.objects.filter(is_removed=False).count() == stay
 
 
-@pytest.mark.parametrize("answer", [{"posts": "False", "posts-asked": "1"}, {}], ids=["declined", "released"])
-def test_a_sequel_that_is_not_posted_leaves_the_task_until_the_page_is_true(officer, answer):
-    sequel, _ = issue_sequel(officer, answer)
+def test_a_sequel_that_is_not_posted_leaves_the_task_until_the_page_is_true(officer):
+    sequel, _ = issue_sequel(officer, {"posts": "False"})
     assert RECOVERED not in public_page()
     assert owed() == ["posting"]
     assert "続報を公表ページに掲載" in DeskUser(officer).visit(sequel.incident).text
@@ -109,7 +108,7 @@ def test_a_sequel_that_is_not_posted_leaves_the_task_until_the_page_is_true(offi
 
 
 def test_a_sequel_that_is_announced_later_is_posted_then(officer):
-    sequel, _ = issue_sequel(officer, {"posts": "True", "sending": "later"})
+    sequel, _ = issue_sequel(officer, {"posts": "True", "issuing": "print"})
     assert RECOVERED not in public_page()
     record_sending(dispatch_of(sequel), sent_on=TODAY, way="web", **BY)
     assert RECOVERED in public_page()

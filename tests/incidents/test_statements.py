@@ -252,9 +252,9 @@ def test_the_office_drafts_edits_and_issues_on_the_pages(office, incident):
     panel = office.get(tab_url(incident, "statements")).content.decode()
     assert "漏えい等報告（速報）" in panel
     assert "不足 3" in panel  # 文書番号, and the blanks of 報告者 and 問合せ先
-    issue = {"issued_on": "R6.5.12", "lock": str(complete(statement).lock)}
-    stopped = office.post(page("issue_statement", statement), issue | {"issued_on": "R6.5.9"})
-    assert (stopped.status_code, "発覚日" in stopped.content.decode()) == (422, True)
+    issue = {"issuing": "left", "sent_on": "R6.5.12", "means": "form", "lock": str(complete(statement).lock)}
+    stopped = office.post(page("issue_statement", statement), issue | {"sent_on": "R6.5.9"})
+    assert (stopped.status_code, "より前には送付できません" in stopped.content.decode()) == (422, True)
     assert office.post(page("issue_statement", statement), issue).status_code == 303
     assert "発出済" in office.get(tab_url(incident, "statements")).content.decode()
 
@@ -481,11 +481,10 @@ class TestAFinalReport:
         with pytest.raises(checks.FactsChanged, match="本人の数"):
             issued(final)
         address = page("issue_statement", final)
-        given = {"issued_on": "R6.5.10", "lock": final.lock}
+        given = {"issuing": "print", "lock": final.lock}
         answer = office.post(address, given)
         assert (answer.status_code, "現在：150名分" in answer.content.decode()) == (422, True)
-        assert office.post(address, given | {"facts_checked": "on"}).status_code == 303
-        assert texts(final)["persons"] == "150名分"  # a released POST takes the new facts first
+        assert office.post(address, given | {"facts_checked": "on"}).status_code == 422
 
 
 class TestAPromptReport:

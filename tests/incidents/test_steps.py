@@ -171,7 +171,12 @@ def test_the_gaps_of_a_draft_become_facts_of_the_case_and_issuing_records_who_wa
     assert texts(notice)["secondary_damage"] == "現時点で、二次被害は確認されていません。"
     assert texts(notice)["contact"].endswith("\n電話　内線100")
     assert fold(f"受付番号　{incident.receipt_number}") in fold(office.get(issue).content.decode())
-    assert office.post(issue, boxes(office, issue) | {"means": "letter", "sending": "now"}).status_code == 303
+    assert (
+        office.post(
+            issue, boxes(office, issue) | {"issuing": "left", "sent_on": timezone.localdate(), "means": "letter"}
+        ).status_code
+        == 303
+    )
     told = incident.tellings.get()
     assert (told.audience, told.persons, told.told_on.start) == ("persons", 101, timezone.localdate())
 

@@ -35,7 +35,7 @@ from notices.progress import Progress
 ACTION = "import_register"
 ROWS_A_STATEMENT, PARTS_A_STATEMENT = 500, 10
 # What PostgreSQL and SQLite call a second row under a unique key.
-UNIQUE = frozenset({"23505", "SQLITE_CONSTRAINT_UNIQUE", "SQLITE_CONSTRAINT_PRIMARYKEY"})
+UNIQUE_VIOLATION = "23505"
 _KEPT = ("signature", "labels", "omitted", "omitted_counts")
 BROKEN = "取込みの途中で誤りがあり、何も取り込みませんでした。もう一度、内容を確認してください。"
 
@@ -193,9 +193,10 @@ def _refusal_of(error: Exception) -> Exception:
 
 def _is_taken(error: Exception) -> bool:
     """Whether a unique key refused a row; no other constraint says that the register has changed."""
-    cause = error.__cause__
-    codes = {getattr(cause, "sqlstate", None), getattr(cause, "sqlite_errorname", None)}
-    return isinstance(error, IntegrityError) and bool(codes & UNIQUE)
+    if not isinstance(error, IntegrityError):
+        return False
+    # pysqlite3 has one code for all constraints.
+    return getattr(error.__cause__, "sqlstate", "") == UNIQUE_VIOLATION or "UNIQUE constraint failed" in str(error)
 
 
 def _refuse(

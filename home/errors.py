@@ -1,9 +1,11 @@
 """誤りの画面: what happened and what to do, in Japanese, with or without a database."""
 
 import errno
+import shutil
 import sys
+from pathlib import Path
 
-from django.db import DatabaseError, OperationalError
+from django.db import DatabaseError, OperationalError, connection
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import render
 from django.template.loader import render_to_string
@@ -16,6 +18,7 @@ from signin.keeping import sent_fields
 from signin.no_role import no_role_page
 
 RETRY_AFTER = 60  # seconds
+_LEAST_FREE_BYTES = 1024 * 1024
 
 
 @requires_csrf_token
@@ -79,7 +82,9 @@ def is_full(error: BaseException | None) -> bool:
     """Whether the disk took no more, of a file or of either database."""
     if isinstance(error, OperationalError):
         code = getattr(error.__cause__, "sqlite_errorname", "") or getattr(error.__cause__, "sqlstate", "")
-        return code in {"SQLITE_FULL", "SQLITE_IOERR_SHMSIZE", "53100"}
+        if code.startswith("SQLITE_IOERR"):  # also that of a WAL index which cannot grow; pysqlite3 does not say which
+            return shutil.disk_usage(Path(connection.settings_dict["NAME"]).parent).free < _LEAST_FREE_BYTES
+        return code in {"SQLITE_FULL", "53100"}
     return isinstance(error, OSError) and error.errno in {errno.ENOSPC, errno.EDQUOT}
 
 

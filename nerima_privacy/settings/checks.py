@@ -101,6 +101,9 @@ def installation_refusals() -> Iterator[str]:
     """The message of each thing in the database and among the collected files with which production must not serve."""
     from django.db import DatabaseError
 
+    from operations.diagnosis.database import check_sqlite
+
+    yield from (finding.message for finding in check_sqlite())
     if not (Path(settings.STATIC_ROOT) / "staticfiles.json").exists():
         yield f"静的ファイルがありません。{settings.MANAGE_COMMAND} collectstatic を実行してください。"
     try:

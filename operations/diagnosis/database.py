@@ -99,14 +99,13 @@ def check_clients() -> Iterator[Finding]:
 
 
 def check_sqlite() -> Iterator[Finding]:
-    """The WAL-reset bug needs two connections that write at once, as the server's and the worker's do."""
+    """Refuse the WAL-reset bug. Only a processor for which pysqlite3 has no wheel can still meet it."""
     version = sqlite3.sqlite_version_info
     is_mended = version >= _WAL_RESET_BACKPORTS.get(version[:2], _WAL_RESET_MENDED)
     if connection.vendor == "sqlite" and is_production() and not is_mended:
-        yield warning(
-            f"SQLite {'.'.join(map(str, version))} には、同時の書込みで、"
-            "ごくまれにデータベースが破損する不具合があります（WAL-reset bug。OS の配布元が修正済みの場合を除きます）。"
-            "PostgreSQL へ移すか（move_database）、SQLite を 3.51.3 以降に更新してください。"
+        yield Finding(
+            f"SQLite {'.'.join(map(str, version))} には、データベースが破損する不具合があります（WAL-reset bug）。"
+            "これまでの版の move_database で PostgreSQL へ移すか、OS の SQLite を 3.51.3 以降に更新してください。"
         )
 
 

@@ -46,12 +46,12 @@ def _basics(*, will_migrate: bool) -> list[Check]:
         Check("roles", "データベースの権限", partial(database.check_roles, will_migrate=will_migrate), "database"),
         Check("tables", "文字コードと表", partial(database.check_tables, will_migrate=will_migrate), "roles"),
         Check("keys", "鍵", database.check_keys, "roles"),
+        Check("sqlite", "SQLite の版（使用時）", database.check_sqlite),
     ]
 
 
 INSTALLATION = [
     *_basics(will_migrate=False),
-    Check("sqlite", "SQLite の版（使用時）", database.check_sqlite),
     Check("static_files", "静的ファイル", machine.check_static_files),
     Check("operation", "一括処理、バックアップ、ディスク", database.check_operation, "tables"),
     Check("proxy", "プロキシ", connections.check_proxy),

@@ -2,15 +2,17 @@
 
 import errno
 from contextlib import closing
+from types import SimpleNamespace
 
 import pytest
 from django.core.files.uploadedfile import SimpleUploadedFile
-from django.db import connection
+from django.db import OperationalError, connection
 from django.test import Client
 from django.urls import reverse
 
 from exchange.models import ImportRun
 from files.models import StoredFile
+from home.errors import is_full
 from organization.models import Role
 from printing import caching
 from records.models import Partner
@@ -62,6 +64,16 @@ def test_a_database_on_a_full_disk_still_reads_and_says_why_it_does_not_write(of
             cursor.execute("PRAGMA max_page_count = 4294967294")
     assert (answer.status_code, WORDS in answer.text) == (503, True)
     assert (shown.status_code, Partner.objects.count()) == (200, number)
+
+
+@pytest.mark.only_on("sqlite")
+@pytest.mark.parametrize(("free", "expected"), [(0, True), (10**9, False)])
+def test_an_input_output_error_of_sqlite_is_blamed_on_the_disk_only_where_that_is_full(free, expected, monkeypatch):
+    monkeypatch.setattr("shutil.disk_usage", lambda folder: SimpleNamespace(free=free))
+    error = OperationalError("disk I/O error")
+    error.__cause__ = connection.Database.OperationalError()
+    error.__cause__.sqlite_errorname = "SQLITE_IOERR"
+    assert is_full(error) is expected
 
 
 def test_a_sheet_is_printed_even_where_it_cannot_be_kept_for_the_next_time(monkeypatch):

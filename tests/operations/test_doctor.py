@@ -17,6 +17,7 @@ from django.core.management import call_command
 from django.db import connection
 
 from nerima_privacy import cli
+from nerima_privacy.settings import checks
 from operations.deployment import system_files, variables
 from operations.deployment.system_files import NGINX, SystemFiles
 from operations.diagnosis import connections, database, machine, report
@@ -74,8 +75,9 @@ def test_roles_with_too_many_and_too_few_rights_are_named():
 
 
 @pytest.mark.only_on("sqlite")
-def test_an_sqlite_with_the_race_on_resetting_its_wal_is_a_warning_in_production(settings, monkeypatch):
-    (check,) = [one for one in report.INSTALLATION if one.code == "sqlite"]
+@pytest.mark.django_db
+def test_an_sqlite_with_the_race_on_resetting_its_wal_stops_an_upgrade_and_a_start_in_production(settings, monkeypatch):
+    (check,) = [one for one in report.BEFORE_UPGRADE if one.code == "sqlite"]
 
     def findings(version):
         monkeypatch.setattr(sqlite3, "sqlite_version_info", version)
@@ -85,7 +87,8 @@ def test_an_sqlite_with_the_race_on_resetting_its_wal_is_a_warning_in_production
     settings.REFUSE_UNSAFE_START = True
     for version in [(3, 40, 1), (3, 44, 5), (3, 46, 1), (3, 50, 6), (3, 51, 2)]:
         (finding,) = findings(version)
-        assert (finding.is_warning, "3.51.3" in finding.message, "PostgreSQL" in finding.message) == (True, True, True)
+        assert (finding.is_warning, "3.51.3" in finding.message, "PostgreSQL" in finding.message) == (False, True, True)
+    assert finding.message in checks.installation_refusals()
     assert not any(map(findings, [(3, 44, 6), (3, 50, 7), (3, 51, 3), (3, 53, 0)]))
 
 

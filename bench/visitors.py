@@ -5,10 +5,13 @@ from collections.abc import Callable
 from functools import partial
 from typing import Any
 
+from django.db.models import Max
 from django.http import HttpResponse
 from django.test import Client, override_settings
 
 from bench.peers import MIDDLEWARE
+from history import page_tokens
+from history.links import Link
 from organization.models import User
 
 
@@ -22,6 +25,8 @@ class Visitor:
     def __init__(self, user: User, *, middleware: list[str] | None = None) -> None:
         self.client = Client()
         self.client.force_login(user)
+        position = Link.objects.aggregate(last=Max("sequence", default=0))["last"]
+        self.tokens = {page_tokens.FIELD: page_tokens.new_token(page_tokens.Opening(position, ""))}
         if middleware is not None:
             # Read once, by the handler's first load; the other visitors keep the application's own.
             with override_settings(MIDDLEWARE=middleware):
@@ -42,7 +47,7 @@ class Visitor:
 
     def post(self, url: str, data: dict[str, Any], *, status: int = 200) -> HttpResponse:
         """What the server answers to a form; `status` 303 or 302 after a save."""
-        return _expect(self.client.post(url, data, secure=True), status)
+        return _expect(self.client.post(url, self.tokens | data, secure=True), status)
 
 
 def of_django(user: User) -> Visitor:

@@ -1,6 +1,6 @@
 """What was typed into a form that cannot be saved, to be shown so that it can be copied.
 
-A form at a desk carries the labels of its text fields, since it cannot be built again: `{% label_field form %}`.
+A step's form carries the labels of its text fields, since it may be gone by then: `{% label_field form %}`.
 """
 
 import json

@@ -17,7 +17,7 @@ from django.utils.text import Truncator
 from common.contexts import set_to
 from common.text import looks_same
 from history import changes, page_tokens
-from history.errors import StaleEdit
+from history.errors import StaleEdit, StalePage
 from history.links import Link
 from history.models import TrackedWrites
 from history.page_tokens import Opening
@@ -40,10 +40,12 @@ class LostUpdate(StaleEdit):
 
 @contextmanager
 def guard(request: HttpRequest, is_guarded: IsGuarded) -> Iterator[None]:
-    """In the block `save_as` raises LostUpdate, under the service's own locks. A released POST is not checked."""
+    """In the block `save_as` raises LostUpdate, under the service's own locks."""
     opening = page_tokens.sent_opening(request)
+    if opening is None:
+        raise StalePage
     try:
-        with set_to(_guard, (opening, is_guarded) if opening else None):
+        with set_to(_guard, (opening, is_guarded)):
             yield
     except StaleEdit:
         page_tokens.renew(request)  # the user is shown both versions, and may then save

@@ -1,7 +1,8 @@
 """The token that every POST form of a staff page carries: which page it is, and how far the trail was when it opened.
 
 `{% csrf_token %}` adds it (web/templatetags/tokens.py), so no form has to ask for it. It costs no query, because the
-trail's position is read with the user (notices/auth.py). A released POST has no token.
+trail's position is read with the user (notices/auth.py). A signed-in POST without it is refused
+(web/second_presses.py).
 """
 
 import re
@@ -46,4 +47,8 @@ def renew(request: HttpRequest) -> None:
 
 def keep(request: HttpRequest, opening: Opening) -> None:
     """Make the response count as opened then. A form that comes back with errors still holds that moment's values."""
-    vars(request)[FIELD] = f"{opening.position}.{opening.request_id}.{token_hex(8)}"
+    vars(request)[FIELD] = new_token(opening)
+
+
+def new_token(opening: Opening) -> str:
+    return f"{opening.position}.{opening.request_id}.{token_hex(8)}"

@@ -149,6 +149,13 @@ def _no_sign_of_an_import(_own_folders: None) -> None:
 
 
 @pytest.fixture
+def client() -> object:
+    from tests.client import Client  # it needs the models, which are not loaded yet
+
+    return Client()
+
+
+@pytest.fixture
 def true_clock(monkeypatch: pytest.MonkeyPatch) -> None:
     """The machine's time, also in new processes: for a test that compares with a file's time and asks for no date."""
     monkeypatch.setattr(timezone, "now", lambda: datetime.now(UTC))

@@ -7,11 +7,11 @@ from itertools import groupby
 from urllib.parse import urldefrag, urlencode, urljoin
 
 from django.core.files.uploadedfile import SimpleUploadedFile
-from django.test import Client
 from django.utils import timezone
 from lxml import html
 
 from files.kinds import FileType
+from tests.client import Client
 from tests.ending import end_transaction
 from tests.files.conftest import SAMPLES
 
@@ -100,7 +100,7 @@ class Visitor:
         url = urldefrag(urljoin(page.url, button.get("formaction") or form.get("action") or "")).url
         if button.get("formmethod", form.method).upper() == "GET":
             return self.open(f"{url.partition('?')[0]}?{urlencode(values, doseq=True)}")
-        response = self.client.post(url, values)
+        response = self.client.post_as_given(url, values)
         end_transaction()
         return self._follow(url, response)
 

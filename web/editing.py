@@ -83,10 +83,10 @@ class ServiceStep(PageMixin):
 
     def check_version(self) -> None:
         """Before validation: a page with errors carries the present version, and would hide the change."""
-        if page_versions.is_sent(self.request, self.route):
+        if page_versions.is_required(self.request, self.route):
             page_versions.check(self.request, self.get_shown_rows(), self.route)
         sent = self.request.POST
-        if sent and any(sent.get(name) not in (None, "", now) for name, now in self.get_own_versions().items()):
+        if sent and any(sent.get(name) != now for name, now in self.get_own_versions().items()):
             raise StalePage
 
     @property
@@ -253,8 +253,8 @@ class FormStep(ServiceStep, FormMixin):
 
     def has_own_lock(self) -> bool:
         """Whether the page has sent a lock or a version of what the step writes, which is then checked alone."""
-        sent = self.request.POST
-        return page_versions.is_sent(self.request, self.route) or any(name.endswith(_VERSIONS) for name in sent)
+        has_version_field = any(name.endswith(_VERSIONS) for name in self.request.POST)
+        return has_version_field or page_versions.is_required(self.request, self.route)
 
     def guarded_columns(self, form: BaseForm) -> overwrites.IsGuarded:
         """Say in which columns the step must not replace what somebody else has saved since its page was opened.

@@ -40,9 +40,9 @@ def _signer(request: HttpRequest, path: str) -> Signer:
     return Signer(salt=f"{FIELD}:{request.user.pk}:{path}")
 
 
-def is_sent(request: HttpRequest, route: Route | None = None) -> bool:
-    """Whether the request has a version to check; a released POST has none. `route`: of a form inside another page."""
-    return FIELD in request.POST and _action(request, route) in SHOWN
+def is_required(request: HttpRequest, route: Route | None = None) -> bool:
+    """Whether the request must carry the version of its page. `route`: of a form inside another page."""
+    return request.method == "POST" and _action(request, route) in SHOWN
 
 
 def _action(request: HttpRequest, route: Route | None) -> str:
@@ -53,10 +53,11 @@ def check(
     request: HttpRequest, rows: Iterable[Model], route: Route | None = None, is_known: IsKnown = lambda entry: False
 ) -> None:
     """Raise StalePage if `rows` or their parts differ from the version sent. What was changed back does not."""
-    if not is_sent(request, route):
+    if not is_required(request, route):
         return
+    signer = _signer(request, route.path if route else request.path)
     try:
-        position = int(_signer(request, route.path if route else request.path).unsign(request.POST[FIELD]))
+        position = int(signer.unsign(request.POST.get(FIELD, "")))
     except BadSignature:
         raise StalePage from None
     newer = Link.objects.filter(sequence__gt=position)
@@ -80,7 +81,7 @@ def guard(request: HttpRequest, get_rows: Callable[[], Iterable[Model]], route: 
     The check comes last, under the locks that the service took in its own order. It does not see the service's
     writes, which get their links at the commit.
     """
-    if not is_sent(request, route):
+    if not is_required(request, route):
         yield
         return
     rows = list(get_rows())

@@ -1,7 +1,8 @@
 """A served form that is sent again with the same values does nothing, and leads where it led the first time.
 
 Other values make another sending, which its view handles (`history.once` for a page that creates a row). A refused
-sending is not remembered, and neither is a POST without a page token.
+sending is not remembered. Both this and the check for a stale page rest on the page token, so a signed-in POST without
+one is refused here.
 """
 
 import json
@@ -19,12 +20,16 @@ from django.contrib import messages
 from django.core.cache import cache
 from django.db import DatabaseError, connection
 from django.http import HttpRequest, HttpResponse
+from django.shortcuts import render
 from django.utils.crypto import salted_hmac
 
 from common.locks import advisory_lock, file_lock
 from common.middleware import Middleware
+from common.sent_texts import typed_in
 from common.views import go_to
 from history import page_tokens
+from organization.middleware import page_action
+from organization.permissions import PUBLIC_PAGES
 from signin import buffering
 
 logger = logging.getLogger(__name__)
@@ -61,9 +66,11 @@ class SecondPressMiddleware(Middleware):
     def process_view(
         self, request: HttpRequest, view: object, args: Sequence[object], kwargs: Mapping[str, object]
     ) -> HttpResponse | None:
-        opening = page_tokens.sent_opening(request)
-        if opening is None or not request.user.is_authenticated:
+        if request.method != "POST" or page_action(request) in PUBLIC_PAGES:  # such as signing in and out
             return None
+        opening = page_tokens.sent_opening(request)
+        if opening is None:
+            return render(request, "web/missing_token.html", {"typed": typed_in(request.POST)}, status=400)
         page_tokens.keep(request, opening)
         if "preview" in request.POST:
             return None

@@ -41,11 +41,9 @@ const show = (form, html) => {
 
 const post = async (form) => {
   if (form.dataset.sessionEnded) refreshToken(form);
-  const body = new FormData(form);
-  body.delete("page_token"); // a draft may arrive twice, so the server need not look for an earlier one
   const answer = await fetch(form.dataset.autosaveUrl, {
     method: "POST",
-    body,
+    body: new FormData(form),
     redirect: "manual",
     signal: AbortSignal.timeout(PATIENCE_MS),
     headers: { "HX-Request": "true" },

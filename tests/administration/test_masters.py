@@ -5,7 +5,6 @@ from datetime import date
 import pytest
 from django.contrib import admin as django_admin
 from django.db import connection
-from django.test import Client
 from django.test.utils import CaptureQueriesContext
 from django.urls import reverse
 
@@ -16,6 +15,7 @@ from incidents.models import IncidentKind
 from organization.admin_base import ReferenceAdmin
 from organization.models import AccessChange, Assignment, OrganHead, Role, User, Ward
 from records.models import ReminderDay
+from tests.client import Client
 from tests.organization.factories import DepartmentFactory, UserFactory, person
 from tests.wards import standing_ward
 

@@ -145,7 +145,7 @@ def test_a_file_is_corrected_on_the_page_saved_and_cancelled(w, client):
     assert 'value="納税課"' in client.post(url, sent_again(page, "carry-out", step="edit")).text
     saved = client.get(client.post(url, sent_again(page, "carry-out", step="carry_out"))["Location"])
     assert w.users[0].assignments.as_of(ON).get().department == w.new
-    assert client.post(url, sent_again(page, "carry-out", step="carry_out", page_token="")).status_code == 422
+    assert client.post(url, sent_again(page, "carry-out", step="carry_out") | client.tokens_for(url)).status_code == 422
 
     reorganization, table = (reverse(one.cancel_action, args=[one.pk]) for one in OrganizationChange.objects.all())
     assert (table in saved.text, reorganization in saved.text) == (True, True)

@@ -4,7 +4,6 @@ from datetime import date
 
 import pytest
 from django.core.exceptions import ValidationError
-from django.test import Client
 from django.urls import reverse
 
 from audits.independence import OwnDepartment
@@ -14,6 +13,7 @@ from audits.services.results import settle_audit
 from history.writing import SYSTEM
 from organization.models import Role, Succession
 from tests.audits.factories import TODAY, AuditItemFactory, answered, planned
+from tests.client import Client
 from tests.organization.factories import AssignmentFactory, DepartmentFactory, UserFactory, person
 
 pytestmark = pytest.mark.django_db

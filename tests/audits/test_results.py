@@ -6,7 +6,6 @@ from datetime import date, timedelta
 import pytest
 from django.core.exceptions import ValidationError
 from django.core.files.uploadedfile import SimpleUploadedFile
-from django.test import Client
 from django.urls import reverse
 from django.utils import timezone
 
@@ -20,6 +19,7 @@ from notices.models import Notice
 from organization import rules
 from organization.models import Role
 from tests.audits.factories import HELD_ON, TODAY, AuditItemFactory, answered, eight_items, picture, planned, settled
+from tests.client import Client
 from tests.incidents.pages import boxes, signed_in
 from tests.organization.factories import DepartmentFactory, person
 

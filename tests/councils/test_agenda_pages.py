@@ -4,7 +4,6 @@ import uuid
 
 import pytest
 from django.db import connection
-from django.test import Client
 from django.test.utils import CaptureQueriesContext
 from django.urls import reverse
 from django.utils import timezone
@@ -20,6 +19,7 @@ from organization.models import Role
 from records.proposals.services import steps
 from records.sheets.kinds import LINKAGE
 from records.states import Status
+from tests.client import Client
 from tests.councils.factories import AppointmentFactory, TermFactory, meeting_of
 from tests.organization.factories import person
 from tests.records.factories import accepted, carry_on

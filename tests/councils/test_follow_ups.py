@@ -4,7 +4,6 @@ import uuid
 from datetime import timedelta
 
 import pytest
-from django.test import Client
 from django.urls import reverse
 
 from councils.follow_ups.services import (
@@ -22,6 +21,7 @@ from councils.models import FollowUp, FollowUpKind, FollowUpStatus, Result
 from history.writing import SYSTEM
 from organization import rules
 from organization.models import Role
+from tests.client import Client
 from tests.councils.factories import meeting_of
 from tests.councils.sittings import consulted, sitting
 from tests.organization.factories import DepartmentFactory, person

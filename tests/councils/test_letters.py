@@ -7,7 +7,6 @@ from zipfile import ZipFile
 
 import pytest
 from django.db import connection
-from django.test import Client
 from django.test.utils import CaptureQueriesContext
 from django.urls import reverse
 from lxml import html
@@ -32,6 +31,7 @@ from history.facts import FactsChanged
 from history.writing import SYSTEM
 from notices.models import Notice
 from organization.models import Role
+from tests.client import Client
 from tests.councils import letters
 from tests.councils.factories import AppointmentFactory, MemberFactory, TermFactory
 from tests.councils.letters import CONDITIONS, TITLE, by_system

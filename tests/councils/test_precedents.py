@@ -2,7 +2,6 @@
 
 import pytest
 from django.db import connection
-from django.test import Client
 from django.test.utils import CaptureQueriesContext
 from django.urls import reverse
 
@@ -15,6 +14,7 @@ from history.writing import SYSTEM
 from organization.models import Role
 from records.sheets.kinds import LINKAGE, OUT_OF_PURPOSE, OUTSOURCING
 from search import writing
+from tests.client import Client
 from tests.councils.sittings import consulted, sitting
 from tests.organization.factories import DepartmentFactory, person
 from tests.records.factories import accepted

@@ -7,7 +7,6 @@ from zipfile import ZipFile
 
 import pytest
 from django.core.exceptions import ValidationError
-from django.test import Client
 from django.urls import reverse
 
 from disclosures.appeals.services import course as appeals
@@ -40,6 +39,7 @@ from printing import sheets
 from printing.errors import BrokenLayout
 from printing.models import SheetLayout
 from printing.prose.filling import TO_FILL
+from tests.client import Client
 from tests.disclosures.factories import PERSON, RECEIVED_ON, proof_kind, received, requester_kind
 from tests.disclosures.letters import LATER, drafted, edited, issued, own_layout, text, ward
 from tests.disclosures.pages import tab

@@ -5,7 +5,6 @@ from datetime import timedelta
 from functools import partial
 
 import pytest
-from django.test import Client
 from django.urls import reverse
 
 from disclosures.cases.services.rows import WrongDay
@@ -19,6 +18,7 @@ from history.writing import SYSTEM
 from organization.models import Role
 from organization.rules import NotPermitted
 from printing.prose.filling import TO_FILL
+from tests.client import Client
 from tests.disclosures.dump import whole_database
 from tests.disclosures.factories import PERSON, RECEIVED_ON, SUBJECT, received, terms
 from tests.disclosures.letters import LATER, asked, decided, drafted, edited, issued, on_the_way, text, ward

@@ -2,13 +2,13 @@
 
 from types import SimpleNamespace
 
-from django.test import Client
 from django.utils import timezone
 
 from dispatches.models import ApprovalPolicy, Dispatch, Mode
 from dispatches.services.approvals import approve_dispatch, submit_paper
 from history.writing import SYSTEM
 from organization.models import Department, Role
+from tests.client import Client
 from tests.home import dashboards
 from tests.organization.factories import DepartmentFactory, person
 

@@ -4,12 +4,12 @@ import pytest
 from django.conf import settings
 from django.core.management import call_command
 from django.db import connections
-from django.test import Client
 from django_tasks_db.management.commands import db_worker
 from playwright.sync_api import Locator, Page, expect
 
 from organization.models import User
 from tests import migrated
+from tests.client import Client
 from tests.e2e import access, keyboard, pictures
 from tests.e2e.databases import connected_to, copy_of
 from tests.e2e.serving import served

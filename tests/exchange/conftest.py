@@ -3,10 +3,10 @@
 from collections.abc import Callable, Sequence
 
 import pytest
-from django.test import Client
 
 from common.tables.writing import csv_bytes
 from organization.models import Department, User
+from tests.client import Client
 from tests.organization.factories import DepartmentFactory
 
 HEADER = ["業務登録番号", "業務の名称", "所管課", "登録年月日"]

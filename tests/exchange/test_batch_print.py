@@ -8,7 +8,6 @@ import pikepdf
 import pytest
 from django.core.management import call_command
 from django.db import connection
-from django.test import Client
 from django.test.utils import CaptureQueriesContext
 from django.urls import reverse
 
@@ -20,6 +19,7 @@ from notices.progress import Progress
 from organization.models import Role
 from printing.models import SheetLayout
 from registry.sheets import BATCH
+from tests.client import Client
 from tests.file_register.factories import file_draft, registered_file
 from tests.organization.factories import DepartmentFactory, person
 from tests.printing.papers import fold, pages_of

@@ -2,13 +2,13 @@
 
 import pytest
 from django.core.management import call_command
-from django.test import Client
 from django.urls import reverse
 
 from files import private
 from history.writing import SYSTEM
 from notices.models import Job, JobState
 from organization.models import Role
+from tests.client import Client
 from tests.organization.factories import person
 from tests.registry.factories import registered_activity
 from tests.seeds import seed_layouts

@@ -20,7 +20,6 @@ from threading import Event
 import pytest
 from django.conf import settings
 from django.db import connection
-from django.test import Client
 from django.urls import reverse_lazy
 
 from audits.models import TrailCheck
@@ -29,6 +28,7 @@ from history.verifying import verify
 from notices.models import Job, JobState
 from organization.models import Role
 from records.models import Partner
+from tests.client import Client
 from tests.faults.clients import NONE, ask, save
 from tests.faults.clusters import PROMOTE, alone, pair
 from tests.organization.factories import person

@@ -11,12 +11,12 @@ from itertools import count
 import pytest
 from django.conf import settings
 from django.db import connection
-from django.test import Client
 
 from history.links import Link
 from history.verifying import verify
 from organization.models import Role
 from records.models import Partner
+from tests.client import Client
 from tests.elsewhere import address_of
 from tests.faults.clients import save
 from tests.organization.factories import person

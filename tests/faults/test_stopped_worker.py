@@ -13,7 +13,6 @@ from pathlib import Path
 import pikepdf
 import pytest
 from django.conf import settings
-from django.test import Client
 from django.urls import reverse
 
 from common import scratch
@@ -21,6 +20,7 @@ from disclosures.redaction.services.redacting import flatten_copy
 from files.private import PrivateFolder
 from notices.models import JobState
 from organization.models import Role
+from tests.client import Client
 from tests.faults.test_killed_server import environment, served
 from tests.organization.factories import person
 from tests.setup.test_serve import processes_of

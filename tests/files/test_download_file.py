@@ -5,7 +5,6 @@ from hashlib import sha256
 
 import pikepdf
 import pytest
-from django.test import Client
 from django.urls import reverse
 from django.utils import timezone
 
@@ -14,6 +13,7 @@ from files.kinds import MEGABYTE, FileType
 from files.storage import place_of, store
 from history.writing import SYSTEM
 from organization.models import Role
+from tests.client import Client
 from tests.files.conftest import SAMPLES, pdf
 from tests.organization.factories import person
 

@@ -6,7 +6,6 @@ from types import SimpleNamespace
 import pytest
 from django.core.files.uploadedfile import SimpleUploadedFile
 from django.db import connection
-from django.test import Client
 from django.test.utils import CaptureQueriesContext
 from django.urls import reverse
 
@@ -23,6 +22,7 @@ from organization.rules import NotPermitted
 from registry.models import ActivityScan
 from registry.moving import move_activity
 from registry.scans import attach_activity_scan, remove_activity_scan
+from tests.client import Client
 from tests.file_register import factories as files
 from tests.files.conftest import SAMPLES
 from tests.organization.factories import DepartmentFactory, person

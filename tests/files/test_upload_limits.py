@@ -10,7 +10,6 @@ from urllib.parse import urlencode
 import pytest
 from django.core.files.uploadedfile import SimpleUploadedFile
 from django.http import QueryDict
-from django.test import Client
 from django.urls import reverse
 
 from common.forms import WardForm
@@ -19,6 +18,7 @@ from common.tables import budget
 from files.errors import TooLarge
 from files.kinds import MEGABYTE
 from organization.models import Role
+from tests.client import Client
 from tests.organization.factories import person
 
 pytestmark = pytest.mark.django_db

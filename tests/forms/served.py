@@ -57,7 +57,7 @@ class Served:
             values[self.button.get("name")] = self.button.get("value", "")
         for upload in (value for value in values.values() if hasattr(value, "seek")):
             upload.seek(0)
-        response = self.visitor.client.post(urldefrag(_url_of(self.page, self.button)).url, values)
+        response = self.visitor.client.post_as_given(urldefrag(_url_of(self.page, self.button)).url, values)
         assert response.status_code < 500, (self.route, response.exc_info)
         end_transaction()
         return response

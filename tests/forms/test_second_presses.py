@@ -40,9 +40,7 @@ def test_only_the_same_served_form_with_the_same_values_is_a_second_press():
     assert Job.objects.count() == 1
     served.send({"note": "机上配布"})
     form_at(served.visitor, served.page.url).send({"note": "事前送付"})
-    for _ in range(2):
-        served.send({"note": "事前送付"}, without=("page_token",))
-    assert Job.objects.count() == 5
+    assert Job.objects.count() == 3
 
 
 @pytest.mark.django_db

@@ -52,13 +52,14 @@ def test_an_older_tab_of_the_admin_does_not_enable_a_leaver_again():
     assert (leaver.is_active, leaver.email) == (False, "mihon@example.jp")
 
 
-def test_a_released_post_replaces_a_phrase_as_before():
+def test_a_stale_form_cannot_replace_a_phrase_by_leaving_out_its_token():
     phrase = reference(Phrase, ground=ground(), title="見本", text="はじめの文")
     first, second = two_tabs(Role.OFFICE, reverse("admin:disclosures_phrase_change", args=[phrase.pk]))
     first.send(REASON | {"text": "先の文"})
     assert "先の文" in second.send(REASON | {"text": "後の文"}).text
-    assert second.send(REASON | {"text": "後の文"}, without=("page_token",)).status_code == 302
-    assert Phrase.objects.get().text == "後の文"
+    refusal = second.send(REASON | {"text": "後の文"}, without=("page_token",))
+    assert (refusal.status_code, "後の文" in refusal.text) == (400, True)
+    assert Phrase.objects.get().text == "先の文"
 
 
 def test_a_ground_is_replaced_only_after_both_versions_were_shown(item):

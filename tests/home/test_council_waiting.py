@@ -3,7 +3,6 @@
 from datetime import time, timedelta
 
 import pytest
-from django.test import Client
 from django.urls import reverse
 from django.utils import timezone
 
@@ -14,6 +13,7 @@ from councils.models import MeetingStatus
 from history.writing import SYSTEM
 from organization.models import Role
 from records.proposals.services.steps import approve_proposal
+from tests.client import Client
 from tests.councils.factories import TermFactory, meeting_of
 from tests.councils.sittings import sitting
 from tests.home.dashboards import days_left, groups

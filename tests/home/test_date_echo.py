@@ -6,7 +6,6 @@ import pytest
 from django import forms
 from django.contrib.messages.storage.cookie import CookieStorage
 from django.http import HttpResponseRedirect
-from django.test import Client
 from django.urls import reverse
 from django.utils import timezone
 
@@ -16,6 +15,7 @@ from common.middleware import DateEchoMiddleware
 from home.views import date_echo
 from incidents.cases.forms.facts import OccurrenceField
 from organization.models import Role
+from tests.client import Client
 from tests.organization.factories import person
 from web.forms import ECHO
 

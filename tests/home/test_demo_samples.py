@@ -8,7 +8,6 @@ from pathlib import Path
 import pytest
 from django.core.management import call_command
 from django.db import connection
-from django.test import Client
 from django.urls import reverse
 from django.utils import timezone
 from django.utils.html import strip_tags
@@ -45,6 +44,7 @@ from reports.corrections import corrections
 from reports.facts import stocks_on
 from reports.models import AnnualReport
 from safeguards.board.rows import read_board
+from tests.client import Client
 from tests.ending import end_transaction
 from tests.home.suggestions import follow_the_suggestions
 from tests.wards import add_samples, copy_ward

@@ -6,10 +6,10 @@ from urllib.parse import urlencode, urljoin
 import pytest
 from django import forms
 from django.db import transaction
-from django.test import Client
 from lxml import html
 
 from organization.models import User
+from tests.client import Client
 from tests.e2e import pages
 from tests.home.test_text_limits import unlimited
 from tests.wards import standing_ward

@@ -4,7 +4,6 @@ from datetime import date
 
 import pytest
 from django.db import connection
-from django.test import Client
 from django.test.utils import CaptureQueriesContext
 from django.urls import reverse
 
@@ -12,6 +11,7 @@ from file_register.services import abolish_personal_file, remove_file_entry, ret
 from history.writing import SYSTEM
 from organization.models import Role
 from organization.reorganizing import NewDepartment, reorganize
+from tests.client import Client
 from tests.file_register.factories import counted, file_draft, published, registered_file, submitted_file
 from tests.home.dashboards import groups
 from tests.organization.factories import DivisionFactory, person

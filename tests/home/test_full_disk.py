@@ -7,7 +7,6 @@ from types import SimpleNamespace
 import pytest
 from django.core.files.uploadedfile import SimpleUploadedFile
 from django.db import OperationalError, connection
-from django.test import Client
 from django.urls import reverse
 
 from exchange.models import ImportRun
@@ -16,6 +15,7 @@ from home.errors import is_full
 from organization.models import Role
 from printing import caching
 from records.models import Partner
+from tests.client import Client
 from tests.organization.factories import person
 
 pytestmark = pytest.mark.both_engines

@@ -4,7 +4,6 @@ from datetime import date, timedelta
 
 import pytest
 from django.db import connection
-from django.test import Client
 from django.test.utils import CaptureQueriesContext
 from django.urls import reverse
 from django.utils import timezone
@@ -20,6 +19,7 @@ from records.proposals.services.drafting import edit_proposal
 from records.sheets.kinds import LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, PROVISION
 from records.states import Status
 from registry.services import return_activity
+from tests.client import Client
 from tests.ending import end_transaction
 from tests.home.dashboards import days_left, groups, listed
 from tests.organization.factories import person

@@ -3,7 +3,6 @@
 from datetime import date, timedelta
 
 import pytest
-from django.test import Client
 from django.urls import reverse
 from django.utils import timezone
 
@@ -16,6 +15,7 @@ from incidents.duties.standing import duties_of
 from incidents.timeline.chronicle_reading import Line
 from incidents.timeline.services import edit_timeline, send_new_facts
 from organization.models import Role
+from tests.client import Client
 from tests.home import dashboards
 from tests.home.dashboards import days_left
 from tests.incidents.factories import answered, known, reported

@@ -8,7 +8,7 @@ from concurrent.futures import ThreadPoolExecutor
 import pytest
 from django.core.files.uploadedfile import SimpleUploadedFile
 from django.db import OperationalError, connection
-from django.test import Client, RequestFactory
+from django.test import RequestFactory
 from django.urls import reverse
 
 from common import write_lock
@@ -16,6 +16,7 @@ from exchange.models import ImportRun
 from home import errors
 from organization.models import Role
 from records.models import Partner
+from tests.client import Client
 from tests.organization.factories import person
 
 pytestmark = pytest.mark.both_engines

@@ -7,7 +7,6 @@ from datetime import date
 
 import pytest
 from django.core.exceptions import ImproperlyConfigured
-from django.test import Client
 from django.urls import reverse
 
 from common.countdown import Countdown
@@ -16,6 +15,7 @@ from home.inbox import _arranged, _read
 from home.worklist.week import folds, sections
 from organization.models import Role, User
 from registry.services import return_activity
+from tests.client import Client
 from tests.incidents.factories import reported
 from tests.organization.factories import AssignmentFactory, person
 from tests.records import factories as files

@@ -1,7 +1,6 @@
 """Pages of a case as somebody uses them."""
 
-from django.test import Client
-
+from tests.client import Client
 from tests.organization.factories import DepartmentFactory, person
 
 

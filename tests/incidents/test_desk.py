@@ -4,7 +4,6 @@ from datetime import timedelta
 
 import pytest
 from django.db import connection
-from django.test import Client
 from django.test.utils import CaptureQueriesContext
 from django.urls import reverse
 from django.utils import timezone
@@ -20,6 +19,7 @@ from incidents.publication.wording import public_words
 from incidents.statements.services import draft_correction, refresh_statement
 from incidents.upgrading import after_migrate
 from organization.models import Role
+from tests.client import Client
 from tests.dispatches import desk as approval
 from tests.ending import end_transaction
 from tests.incidents.factories import answered, edited, known

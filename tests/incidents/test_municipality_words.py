@@ -5,7 +5,6 @@ import uuid
 from datetime import date
 
 import pytest
-from django.test import Client
 from django.urls import reverse
 
 from history.writing import SYSTEM
@@ -13,6 +12,7 @@ from incidents.models import StatementKind
 from incidents.statements.services import draft_statement
 from organization.models import Role
 from organization.services import name_ward
+from tests.client import Client
 from tests.incidents.factories import known
 from tests.organization.factories import DepartmentFactory, OrganFactory, person
 from tests.seeds import seed_layouts

@@ -7,7 +7,6 @@ from io import StringIO
 
 import pytest
 from django.core.management import call_command
-from django.test import Client
 from django.urls import reverse
 from django.utils import timezone
 
@@ -19,6 +18,7 @@ from incidents.statements.services import drafted_now
 from organization.models import User
 from printing import output, sheets
 from printing.models import SheetLayout
+from tests.client import Client
 from tests.printing.papers import fold, fonts_of, source, text_of
 from tests.wards import standing_ward
 

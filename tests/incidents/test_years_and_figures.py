@@ -5,7 +5,6 @@ from urllib.parse import parse_qs, urlsplit
 
 import pytest
 from django.core.exceptions import ValidationError
-from django.test import Client
 from django.urls import reverse
 from django.utils import timezone
 
@@ -22,6 +21,7 @@ from incidents.publication.services.yearly_tables import NotReady, edit_yearly_t
 from incidents.statements.staff_names import NamesStaff
 from organization.models import Role
 from organization.rules import NotPermitted
+from tests.client import Client
 from tests.home.dashboards import groups
 from tests.incidents.factories import IncidentKindFactory, edited, reported
 from tests.incidents.pages import boxes, signed_in

@@ -248,7 +248,8 @@ class Redactor(Official):
         while True:
             form = form_with("file", self.open(CHECKING, "/requests/redaction-check/"))
             part = "--part\r\nContent-Disposition: form-data; name={}\r\n\r\n"
-            token = part.format('"csrfmiddlewaretoken"') + form.fields["csrfmiddlewaretoken"] + "\r\n"
+            names = ("csrfmiddlewaretoken", "page_token")
+            token = "".join(part.format(f'"{name}"') + form.fields[name] + "\r\n" for name in names)
             body = (token + part.format('"file"; filename="a.pdf"')).encode() + self.paper + b"\r\n--part--\r\n"
             headers = {"Content-Type": "multipart/form-data; boundary=part"}
             page = self.page_of(self.client.post(form.action or form.base_url, body, headers=headers, name=CHECKING))

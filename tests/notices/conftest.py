@@ -2,10 +2,10 @@
 
 import pytest
 from django.core.management import call_command
-from django.test import Client
 
 from notices import jobs
 from organization.models import Role
+from tests.client import Client
 from tests.organization.factories import OrganFactory, person
 
 

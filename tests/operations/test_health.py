@@ -3,11 +3,11 @@
 import pytest
 from django.db import OperationalError, connection
 from django.db.migrations.recorder import MigrationRecorder
-from django.test import Client
 
 from files.storage import store
 from notices.life import signs
 from organization.models import Role
+from tests.client import Client
 from tests.organization.factories import person
 
 pytestmark = [pytest.mark.django_db, pytest.mark.both_engines, pytest.mark.quick]

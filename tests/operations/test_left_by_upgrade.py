@@ -3,7 +3,6 @@
 from datetime import date
 
 import pytest
-from django.test import Client
 from django.utils import timezone
 from lxml import html
 
@@ -19,6 +18,7 @@ from operations import earlier_scans
 from operations.deployment import system_files
 from operations.diagnosis import report
 from organization.models import Role
+from tests.client import Client
 from tests.disclosures.redaction import records
 from tests.home.dashboards import tasks
 from tests.organization.factories import person

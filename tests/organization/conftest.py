@@ -1,7 +1,8 @@
 """What the tests of departments and people share."""
 
 import pytest
-from django.test import Client
+
+from tests.client import Client
 
 
 @pytest.fixture

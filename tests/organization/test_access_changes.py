@@ -6,7 +6,6 @@ import pytest
 from allauth.mfa.models import Authenticator
 from django.contrib.auth.hashers import check_password
 from django.core.management import call_command
-from django.test import Client
 from django.urls import reverse
 from django.utils import timezone
 
@@ -18,6 +17,7 @@ from organization.admin import OrganizationAdmin
 from organization.models import AccessChange, Assignment, Role, User
 from organization.services import assign
 from organization.staffing import hand_over
+from tests.client import Client
 from tests.ending import end_transaction
 from tests.organization.factories import DepartmentFactory, UserFactory, person
 

@@ -13,7 +13,6 @@ import pytest
 from django.apps import apps
 from django.contrib import auth
 from django.template.backends.django import Template
-from django.test import Client
 from django.urls import get_resolver, resolve, reverse
 
 from history.models import Link
@@ -23,6 +22,7 @@ from organization import rules
 from organization.models import Role, User
 from organization.permissions import PUBLIC_PAGES, SIGN_IN
 from records.sheets.kinds import KINDS
+from tests.client import Client
 from tests.e2e import pages
 from tests.organization.addresses import row_of, status_for
 from tests.wards import standing_ward

@@ -6,7 +6,6 @@ from types import SimpleNamespace
 
 import pytest
 from django.template.backends.django import Template
-from django.test import Client
 from django.urls import reverse
 
 from file_register.interview.comment_services import return_filing
@@ -17,6 +16,7 @@ from records.review.services.comments import Place, comment_on_proposal
 from records.sheets.kinds import LINKAGE
 from records.states import Status
 from registry import services as activities
+from tests.client import Client
 from tests.disclosures.factories import received
 from tests.disclosures.steps import asked
 from tests.file_register import factories as files

@@ -1,10 +1,10 @@
 """パスワードの変更: long is enough, whatever it is made of; what others would try first is refused in words."""
 
 import pytest
-from django.test import Client
 from django.urls import reverse
 
 from organization.models import Role, User
+from tests.client import Client
 from tests.organization.factories import person
 
 pytestmark = pytest.mark.django_db

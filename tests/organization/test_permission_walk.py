@@ -3,7 +3,6 @@
 from collections.abc import Iterator
 
 import pytest
-from django.test import Client
 from django.urls import NoReverseMatch, URLPattern, URLResolver, get_resolver, reverse
 
 from organization.models import Role
@@ -19,6 +18,7 @@ from organization.permissions import (
     SURVEYS,
 )
 from organization.permissions.councils import COUNCILS
+from tests.client import Client
 from tests.organization.factories import DepartmentFactory, UserFactory, person
 from tests.web.menus import assert_menu_leads_to_every_list
 

@@ -5,7 +5,6 @@ from uuid import uuid4
 
 import pytest
 from django.db import connection
-from django.test import Client
 from django.urls import reverse
 
 from administration.layouts.services import adopt_layout, edit_layout, undo_adoption
@@ -38,6 +37,7 @@ from reports.models import MatterKind
 from reports.strike_outs import MATTER
 from reports.visits.services import add_visit_finding
 from search.models import SearchDocument
+from tests.client import Client
 from tests.councils.factories import AppointmentFactory, TermFactory, an_amendment
 from tests.councils.minutes import settled
 from tests.councils.sittings import adjourned, consulted, sitting

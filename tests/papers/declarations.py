@@ -7,11 +7,11 @@ Its optional `NO_FIELDS` maps a name in the style of `Variant.covers` to the rea
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field
 
-from django.test import Client
 from django.urls import reverse
 from django.utils import timezone
 
 from printing import sheets
+from tests.client import Client
 
 
 @dataclass(frozen=True)

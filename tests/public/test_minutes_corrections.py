@@ -4,7 +4,6 @@ from datetime import date
 
 import pytest
 from django.core.exceptions import ValidationError
-from django.test import Client
 from django.urls import reverse
 from django.utils import timezone
 
@@ -31,6 +30,7 @@ from notices.models import Notice
 from organization import rules
 from organization.models import Role
 from printing.models import SheetLayout
+from tests.client import Client
 from tests.councils.minutes import FIRST, SECOND, corrected, published_minutes, reworded, settled
 from tests.councils.sittings import sitting, told
 from tests.ending import end_transaction

@@ -10,7 +10,6 @@ from zipfile import ZipFile
 
 import pytest
 from django.http import HttpResponse
-from django.test import Client
 from django.urls import resolve, reverse
 from django.utils import timezone
 
@@ -39,6 +38,7 @@ from registry.models import ActivityStatus, ActivityVersion, CollectingForm
 from reports import sheets
 from reports.models import AnnualReport, Erratum
 from tests.assessments import factories as works
+from tests.client import Client
 from tests.councils import letters as council_letters
 from tests.councils.factories import TermFactory, meeting_of
 from tests.councils.sittings import sitting

@@ -12,7 +12,6 @@ from typing import NamedTuple
 
 import pytest
 from django.db import models
-from django.test import Client
 from django.urls import resolve, reverse
 from django.utils import timezone
 
@@ -36,6 +35,7 @@ from registry.services import register_activity
 from reports.corrections import corrections
 from reports.services.errata import publish_errata
 from tests.assessments import factories as works
+from tests.client import Client
 from tests.councils import letters as council_letters
 from tests.councils.sittings import sitting
 from tests.ending import end_transaction

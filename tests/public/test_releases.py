@@ -2,7 +2,6 @@
 
 import pytest
 from django.core.exceptions import ValidationError
-from django.test import Client
 from django.urls import reverse
 
 from dispatches.models import Dispatch
@@ -19,6 +18,7 @@ from printing import caching
 from public import setting
 from public.registers import REGISTERS
 from public.site import volumes
+from tests.client import Client
 from tests.ending import end_transaction
 from tests.incidents.factories import edited, reported, sent
 from tests.incidents.test_statements import KNOWN, TODAY, complete, drafted, issued

@@ -5,12 +5,12 @@ from xml.etree import ElementTree
 
 import pytest
 from django.db import connection
-from django.test import Client
 from django.test.utils import CaptureQueriesContext
 from django.urls import reverse
 
 from history.writing import SYSTEM
 from organization.models import Role
+from tests.client import Client
 from tests.ending import end_transaction
 from tests.file_register.factories import policy, published, registered_file
 from tests.organization.factories import DepartmentFactory, person

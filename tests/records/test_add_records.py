@@ -1,7 +1,6 @@
 """記録票の追加: one sheet for each business, in one step."""
 
 import pytest
-from django.test import Client
 from django.urls import reverse
 
 from organization.models import Role
@@ -9,6 +8,7 @@ from records.models import Linkage
 from records.proposals.presenting import sheet_fragment
 from records.proposals.services.drafting import AlreadyRemoved, add_records, create_proposal, edit_record, remove_record
 from records.sheets.kinds import KINDS, LINKAGE, OUT_OF_PURPOSE
+from tests.client import Client
 from tests.editors import record_values
 from tests.organization.factories import person
 from tests.records.factories import LINKAGE_VALUES, VALUES, draft, ensure_criteria, section, token

@@ -1,7 +1,6 @@
 """コメント: what only a proposal has of it, and its released POSTs. test_reviews.py has what all registers share."""
 
 import pytest
-from django.test import Client
 from django.urls import reverse
 
 from bench.timing import statements
@@ -17,6 +16,7 @@ from records.review.commenting import parts_of, places_of
 from records.review.services import comments
 from records.sheets.kinds import LINKAGE, OUT_OF_PURPOSE, OUTSOURCING
 from records.states import Status
+from tests.client import Client
 from tests.editors import record_values
 from tests.organization.factories import person
 from tests.records.cast import REASON, everybody

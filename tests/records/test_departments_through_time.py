@@ -3,7 +3,6 @@
 from datetime import date
 
 import pytest
-from django.test import Client
 from django.urls import reverse
 from django.utils import timezone
 
@@ -18,6 +17,7 @@ from records.proposals.services.errors import WrittenByAnother
 from records.register.services import amending
 from records.sheets import buffering
 from registry.services import register_activity
+from tests.client import Client
 from tests.organization.factories import DepartmentFactory, DivisionFactory, UserFactory, person
 from tests.records.factories import LINKAGE as KIND
 from tests.records.factories import add_sheet, decided, draft, submitted, the_record, token

@@ -3,7 +3,6 @@
 from datetime import date
 
 import pytest
-from django.test import Client
 from django.urls import reverse
 from django.utils import timezone
 
@@ -17,6 +16,7 @@ from records.proposals.services.errors import ChangeUnderWay, NotInForce
 from records.register.services import record_ends
 from records.sheets.kinds import KINDS, LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, PROVISION
 from records.states import Route
+from tests.client import Client
 from tests.organization.factories import person
 from tests.records.cast import REASON, all_but, somebody
 from tests.records.factories import (

@@ -4,7 +4,6 @@ from datetime import date
 
 import pytest
 from django.db import IntegrityError, transaction
-from django.test import Client
 from django.urls import reverse
 
 from history.errors import ReasonRequired, StaleEdit
@@ -24,6 +23,7 @@ from records.proposals.services.errors import (
 from records.register.services import amending, record_ends
 from records.sheets.kinds import KINDS, LINKAGE, OUT_OF_PURPOSE
 from records.states import Route, Status
+from tests.client import Client
 from tests.organization.factories import person
 from tests.records.cast import REASON
 from tests.records.factories import COUNCIL_DATE, NUMBER, change_of, draft, proposal_in, the_record, token

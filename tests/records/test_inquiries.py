@@ -1,7 +1,6 @@
 """照会: who asks and answers whom on a file, who sees it, who is told; the file itself stays as it is."""
 
 import pytest
-from django.test import Client
 from django.urls import reverse
 
 from history.errors import DomainError
@@ -16,6 +15,7 @@ from records.review.services import inquiries
 from records.review.services.inquiries import InquiryClosed, NotAParty, NotOfThisFile, NotTheAsker, Participant
 from records.sheets.kinds import LINKAGE, OUT_OF_PURPOSE
 from records.states import Status
+from tests.client import Client
 from tests.organization.factories import person
 from tests.records.cast import REASON, everybody
 from tests.records.factories import draft, in_each_state, provider_of, submitted, the_record, token

@@ -1,7 +1,6 @@
 """The interview goes straight on, says what an answer does before it is saved, and asks nothing that it knows."""
 
 import pytest
-from django.test import Client
 from lxml import html
 
 from records.interview.script import questions
@@ -9,6 +8,7 @@ from records.interview.services import answer_questions
 from records.models import Proposal
 from records.proposals.services.drafting import add_records
 from records.sheets.kinds import LINKAGE, OUTSOURCING, kind_of
+from tests.client import Client
 from tests.records import factories as made
 from tests.records.test_interview import address, answer_all, clerk_of, send, start
 from tests.visiting import words_of

@@ -1,12 +1,12 @@
 """案件と記録票 in the admin: the rows that the permission table shows, their sheets and trail; nothing to write."""
 
 import pytest
-from django.test import Client
 from django.urls import reverse
 
 from organization.models import Role
 from records.models import LinkageVersion
 from records.sheets.kinds import LINKAGE, OUT_OF_PURPOSE, OUTSOURCING
+from tests.client import Client
 from tests.organization.factories import AssignmentFactory, person
 from tests.printing.papers import text_of
 from tests.records.factories import decided, draft, migrated, the_record

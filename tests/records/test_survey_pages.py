@@ -4,7 +4,6 @@ import re
 from datetime import timedelta
 
 import pytest
-from django.test import Client
 from django.urls import reverse
 from django.utils import timezone
 
@@ -17,6 +16,7 @@ from notices.models import Notice
 from organization.models import Role
 from records.models import Survey, SurveyRow, SurveySheet
 from records.surveys.services import answering, surveying
+from tests.client import Client
 from tests.markup import unindented
 from tests.organization.factories import person
 from tests.printing.papers import text_of

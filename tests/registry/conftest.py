@@ -3,9 +3,9 @@
 from collections.abc import Callable
 
 import pytest
-from django.test import Client
 
 from organization.models import Department, User
+from tests.client import Client
 from tests.organization.factories import DepartmentFactory
 
 

@@ -3,10 +3,9 @@
 from collections.abc import Callable
 from typing import Any
 
-from django.test import Client
-
 from history.writing import SYSTEM
 from organization.models import Department
+from tests.client import Client
 from tests.organization.factories import DepartmentFactory, UserFactory, person
 from tests.records.cast import NOBODY, OTHERS, OWN
 from tests.seeds import seed_layouts

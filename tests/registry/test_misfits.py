@@ -4,7 +4,6 @@ from datetime import date, timedelta
 from types import SimpleNamespace
 
 import pytest
-from django.test import Client
 from django.urls import reverse
 from django.utils import timezone
 from lxml import html
@@ -40,6 +39,7 @@ from registry.services import abolish_activity, register_activity, withdraw_acti
 from registry.transfers.services import transfer_activity
 from tests.assessments.factories import work
 from tests.audits.factories import AuditItemFactory
+from tests.client import Client
 from tests.ending import end_transaction
 from tests.file_register.factories import changed_file, published, registered_file
 from tests.home.dashboards import groups

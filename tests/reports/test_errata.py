@@ -7,7 +7,6 @@ from zipfile import ZipFile
 
 import pytest
 from django.core.management import call_command
-from django.test import Client
 from django.urls import reverse
 
 from councils.models import MeetingPaper
@@ -23,6 +22,7 @@ from reports.agenda_matters import Report
 from reports.corrections import corrections, places
 from reports.models import AnnualReport
 from reports.services.errata import publish_errata, withdraw_errata
+from tests.client import Client
 from tests.councils.factories import meeting_of
 from tests.councils.sittings import sitting, told
 from tests.councils.test_paper_pages import sheet_of

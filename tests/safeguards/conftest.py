@@ -4,12 +4,12 @@ from datetime import date, timedelta
 from types import SimpleNamespace
 
 import pytest
-from django.test import Client
 from django.utils import timezone
 
 from common import fiscal_year
 from organization.models import Role
 from tests.assessments.factories import work
+from tests.client import Client
 from tests.organization.factories import DepartmentFactory, DivisionFactory, person
 from tests.safeguards import factories as made
 from tests.wards import shared

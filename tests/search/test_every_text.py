@@ -4,7 +4,6 @@ import re
 
 import pytest
 from django.db import models
-from django.test import Client
 from django.urls import resolve, reverse
 from django.utils import timezone
 
@@ -19,6 +18,7 @@ from organization.models import User
 from records.models import Paper, PaperSection, Proposal
 from records.states import Status
 from search import documents, queries, writing
+from tests.client import Client
 from tests.wards import standing_ward
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("_ward")]

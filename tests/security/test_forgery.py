@@ -1,11 +1,11 @@
 """作りものの送信: what another site sends in somebody's name, and what a form never offered, changes nothing."""
 
 import pytest
-from django.test import Client
 from django.urls import reverse
 
 from organization.models import Role
 from records.models import Partner, Proposal
+from tests.client import Client
 from tests.organization.factories import person
 from tests.records.factories import draft
 from tests.security.addresses import url_patterns

@@ -4,12 +4,12 @@ from time import time
 
 import pytest
 from allauth.mfa.totp.internal.auth import format_hotp_value, hotp_value
-from django.test import Client
 
 from history.writing import SYSTEM
 from organization.models import Role
 from signin import visits
 from signin.models import SecondFactorRule
+from tests.client import Client
 from tests.organization.factories import DepartmentFactory, person
 
 PASSWORD = "kagi-wa-hitotsu"

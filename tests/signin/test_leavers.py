@@ -6,7 +6,6 @@ from itertools import count
 import pytest
 from django.core.cache import caches
 from django.core.management import CommandError, call_command
-from django.test import Client
 from django.urls import reverse
 from django.utils import timezone
 from django_tasks_db.compat import TaskContext
@@ -24,6 +23,7 @@ from organization.models import AccessChange, Role
 from signin.approvals import approve_access_change
 from signin.ldap import directory
 from signin.ldap.backend import LDAP_BACKEND
+from tests.client import Client
 from tests.signin import slapd
 from tests.signin.conftest import PASSWORD as LOCAL
 from tests.signin.slapd import PASSWORD

@@ -1,11 +1,11 @@
 """ログイン中の端末: where one is signed in, who used the name last, and how a session begins and ends."""
 
 import pytest
-from django.test import Client
 from django.urls import reverse
 
 from common.templatetags.ui import moment_text
 from signin.models import Session
+from tests.client import Client
 
 pytestmark = [pytest.mark.django_db, pytest.mark.both_engines, pytest.mark.quick]
 EDGE = "Mozilla/5.0 (Windows NT 10.0; Win64; x64) AppleWebKit/537.36 Chrome/130.0 Safari/537.36 Edg/130.0"

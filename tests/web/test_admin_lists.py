@@ -6,7 +6,6 @@ from datetime import date
 import pytest
 from django.contrib import admin
 from django.db import connection
-from django.test import Client
 from django.test.utils import CaptureQueriesContext
 from django.urls import reverse
 from lxml import html
@@ -18,6 +17,7 @@ from incidents.models import Incident
 from organization.models import Department, Succession
 from records.models import LinkageVersion, OutOfPurposeUseVersion, OutsourcingVersion, ProvisionVersion
 from registry.models import ActivityVersion
+from tests.client import Client
 from tests.e2e.drafts import person
 from tests.file_register.factories import counted, file_draft, published, registered_file
 from tests.organization.factories import DepartmentFactory

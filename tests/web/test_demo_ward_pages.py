@@ -3,7 +3,6 @@
 from functools import cache
 
 import pytest
-from django.test import Client
 from django.urls import reverse
 from lxml import html
 
@@ -12,6 +11,7 @@ from history.writing import SYSTEM
 from organization.demo import DEMO_PASSWORD
 from organization.permissions import RULES
 from records.models import Paper
+from tests.client import Client
 from tests.e2e import pages
 from tests.e2e.drafts import FILLED, collection_draft, person
 from tests.e2e.filing import COLLECTION_TITLE

@@ -4,7 +4,7 @@ from urllib.parse import urlencode
 
 import pytest
 from django.apps import apps
-from django.test import Client, RequestFactory
+from django.test import RequestFactory
 from django.urls import URLPattern, get_resolver, resolve, reverse
 from lxml import html
 
@@ -12,6 +12,7 @@ from administration.master_data.registry import all_masters
 from organization import rules
 from organization.models import Role, User
 from records.sheets.kinds import OUTSOURCING
+from tests.client import Client
 from tests.wards import add_samples, standing_ward
 from web.facets import panels
 from web.facets.conditions import names_of

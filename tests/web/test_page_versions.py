@@ -191,7 +191,7 @@ class TestStalePosts:
         assert (record.purpose, "別の目的") in differences(response).values()
         assert office.post(url, boxes(office, url) | version_in(response, url)).status_code != 409
 
-    def test_another_row_or_a_released_post_is_not_refused_but_an_invented_version_is(self):
+    def test_a_change_of_another_row_refuses_nothing_but_an_invented_or_a_missing_version_does(self):
         case, other, office = activity(), activity(), browser(person(Role.OFFICE))
         url, other_url = (reverse(case.action, args=[one.row.pk]) for one in (case, other))
         seen = opened(office, url)
@@ -199,7 +199,10 @@ class TestStalePosts:
         for invented in ("", "0", seen[FIELD]):
             assert differences(refusal(office, other_url, case.typed | {FIELD: invented})) == {}
         assert office.post(url, case.typed | seen).status_code == 303
-        assert office.post(other_url, case.typed).status_code == 303
+        only_page_token = {"page_token": office.tokens_for(other_url)["page_token"]}
+        with nothing_written():
+            response = office.post_as_given(other_url, case.typed | only_page_token)
+        assert (response.status_code, 'value="R8.4.1"' in response.text) == (409, True)
 
     def test_a_button_among_the_steps_is_offered_again_under_the_differences(self):
         incident, office = incidents.reported(title="誤送付"), browser(person(Role.OFFICE))

@@ -5,7 +5,6 @@ from datetime import date
 
 import pytest
 from django.contrib import admin
-from django.test import Client
 from django.urls import reverse
 
 from common.tables.reading import read_table
@@ -16,6 +15,7 @@ from history.writing import SYSTEM
 from incidents.statements.services import draft_statement, drop_statement
 from organization.models import Role
 from records.sheets.kinds import KINDS
+from tests.client import Client
 from tests.councils.minutes import FIRST, published_minutes
 from tests.councils.sittings import sitting
 from tests.file_register.factories import published, registered_file

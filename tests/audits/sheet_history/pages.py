@@ -3,10 +3,10 @@
 from io import BytesIO
 from zipfile import ZipFile
 
-from django.test import Client
 from lxml import html
 
 from audits.sheet_history.links import history_url
+from tests.client import Client
 from tests.ending import end_transaction
 from tests.printing.papers import text_of
 

@@ -4,7 +4,6 @@ from datetime import date
 from types import SimpleNamespace
 
 import pytest
-from django.test import Client
 from django.urls import reverse
 
 from file_register import services as files
@@ -18,6 +17,7 @@ from registry.collecting import FormEntry, edit_collecting_forms
 from tests.audits.sheet_history import test_records as records
 from tests.audits.sheet_history.pages import history_of
 from tests.audits.sheet_history.test_activities_and_files import approved
+from tests.client import Client
 from tests.file_register.factories import registered_file
 from tests.organization.factories import person
 from tests.registry.factories import activity_draft

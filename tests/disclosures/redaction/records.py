@@ -3,7 +3,6 @@
 from functools import cache
 from io import BytesIO
 
-from django.test import Client
 from django.urls import reverse
 from lxml import html
 from PIL import Image, ImageChops
@@ -19,6 +18,7 @@ from disclosures.redaction.services.redacting import FLATTEN
 from history.writing import SYSTEM
 from notices import jobs
 from notices.models import Job
+from tests.client import Client
 from tests.disclosures.factories import received
 from tests.disclosures.steps import ON, TITLE, answered, asked, heard, name_withheld
 from tests.files.test_redaction import changed, pdf

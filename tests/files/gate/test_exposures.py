@@ -1,7 +1,6 @@
 """What went out before there was a gate is looked at once, and the office gets one task."""
 
 import pytest
-from django.test import Client
 from django.urls import reverse
 from django.utils import timezone
 from django_tasks_db.models import DBTaskResult
@@ -14,6 +13,7 @@ from files.models import ExposureReview, StoredFile
 from files.services import discard
 from history.writing import SYSTEM
 from organization.models import Role
+from tests.client import Client
 from tests.councils.sittings import told
 from tests.files.conftest import pdf
 from tests.files.gate.test_ways_out import BLACKED_OUT, assessment_with, download, open_meeting, uploaded_paper

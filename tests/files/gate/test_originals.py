@@ -4,7 +4,6 @@ from datetime import timedelta
 from io import BytesIO
 
 import pytest
-from django.test import Client
 from django.urls import reverse
 from django.utils import timezone
 from PIL import Image
@@ -21,6 +20,7 @@ from history.writing import SYSTEM
 from organization.models import Assignment, Role
 from public.site import services as site
 from records.papers.attaching import PURPOSE
+from tests.client import Client
 from tests.councils import letters
 from tests.files.conftest import pdf
 from tests.files.gate.test_ways_out import BLACKED_OUT, assessment_with, open_meeting, uploaded_paper

@@ -7,7 +7,6 @@ import pikepdf
 import pytest
 from django.core.exceptions import ValidationError
 from django.core.files.uploadedfile import SimpleUploadedFile
-from django.test import Client
 from django.urls import reverse
 from django.utils import timezone
 from django_tasks_db.models import DBTaskResult
@@ -35,6 +34,7 @@ from organization.models import Role
 from public.site import services as site
 from records.papers.attaching import PURPOSE
 from tests.assessments.factories import TODAY, published, started, submitted, work
+from tests.client import Client
 from tests.councils import letters as council_letters
 from tests.councils.sittings import sitting, told
 from tests.files.conftest import pdf

@@ -1,9 +1,9 @@
 """The pages at the end of a walk: each opens, and each list has the rows that were counted."""
 
-from django.test import Client
 from django.urls import reverse
 
 from reports.holdings import REGISTERS
+from tests.client import Client
 from tests.records.machine.lists import in_force
 
 

@@ -1,11 +1,11 @@
 """Custom fields for tests, and a browser that sends a form as its page serves it."""
 
-from django.test import Client
 from django.urls import reverse
 from lxml import html
 
 from history.writing import SYSTEM
 from registry.custom_fields.services import create_custom_field
+from tests.client import Client
 
 
 def custom_field(register="activity", label="根拠法令", kind="text", choices=(), **flags):

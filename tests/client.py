@@ -1,0 +1,102 @@
+"""The tests' one client. It sends a form as a page serves it: with the page token and, for a step, its version."""
+
+import re
+from collections.abc import Mapping
+from contextlib import contextmanager
+from html import unescape
+from types import SimpleNamespace
+from urllib.parse import parse_qs, urljoin, urlsplit
+
+from django import test
+from django.conf import settings
+from django.contrib.auth import SESSION_KEY
+from django.db import connection
+from django.db.models import Max
+from django.urls import Resolver404
+
+from history import page_tokens
+from history.links import Link
+from organization.permissions import PUBLIC_PAGES
+from organization.permissions.shown import SHOWN
+from web import page_versions
+from web.routes import Route
+
+_POST_FORM = re.compile(r'<form\b([^>]*\bmethod="post"[^>]*)>(.*?)</form>', re.DOTALL)
+_ACTION = re.compile(r'\saction="([^"]*)"')
+
+
+class Client(test.Client):
+    """A token that a POST does not name is added, as of a page that was opened just now.
+
+    That could hide a page which forgets one, so each form that the client is served must carry its tokens.
+    """
+
+    def post(self, path, data=None, *args, **kwargs):
+        if data is None or isinstance(data, Mapping):
+            data = {} if data is None else data.copy()
+            for name, token in self.tokens_for(str(path)).items():
+                data.setdefault(name, token)
+        return super().post(path, data, *args, **kwargs)
+
+    def post_as_given(self, path, data):
+        """For a form that was read from its page, or that is to lack a token."""
+        return super().post(path, data)
+
+    def tokens_for(self, url):
+        """The tokens of a form that posts to `url`; none where nobody is signed in."""
+        if settings.SESSION_COOKIE_NAME not in self.cookies:
+            return {}
+        with _uncounted():
+            user_id = self.session.get(SESSION_KEY)
+            position = Link.objects.aggregate(last=Max("sequence", default=0))["last"]
+        if user_id is None:
+            return {}
+        tokens = {page_tokens.FIELD: page_tokens.new_token(page_tokens.Opening(position, ""))}
+        route = _route(_step_url(url))
+        if route and route.name in SHOWN:
+            request = SimpleNamespace(user=SimpleNamespace(pk=user_id, trail_position=position))
+            tokens[page_versions.FIELD] = page_versions.token(request, route.path)
+        return tokens
+
+    def request(self, **request):
+        response = super().request(**request)
+        if not response.streaming and response.get("Content-Type", "").startswith("text/html"):
+            _require_tokens(response)
+        return response
+
+
+@contextmanager
+def _uncounted():
+    """The client's own queries are not the page's, whose number a test may assert."""
+    was_counting, wrappers = connection.force_debug_cursor, connection.execute_wrappers
+    connection.force_debug_cursor, connection.execute_wrappers = False, []
+    try:
+        yield
+    finally:
+        connection.force_debug_cursor, connection.execute_wrappers = was_counting, wrappers
+
+
+def _step_url(url):
+    """A desk names its step in the query."""
+    step = parse_qs(urlsplit(url).query).get("step", [""])[0]
+    return step.split()[0] if step.startswith("/") else url
+
+
+def _route(url):
+    try:
+        return Route.of(url)
+    except Resolver404:
+        return None
+
+
+def _require_tokens(response):
+    page = response.wsgi_request.get_full_path()
+    for attributes, fields in _POST_FORM.findall(response.text):
+        action = _ACTION.search(attributes)
+        url = urljoin(page, unescape(action[1])) if action else page
+        route = _route(url)
+        if route is None or route.name in PUBLIC_PAGES:
+            continue
+        names = [page_tokens.FIELD, page_versions.FIELD] if route.name in SHOWN else [page_tokens.FIELD]
+        for name in names:
+            assert f'name="{name}"' in fields, f"{page} serves a form for {url} without {name}"

@@ -4,6 +4,7 @@ from typing import Any, Self
 
 from django.db import models
 from django.db.models import Q
+from django.urls import reverse
 
 from exchange import registers
 from exchange.drafts import Outcome
@@ -84,6 +85,9 @@ class ImportRun(TrackedModel):
 
     def __str__(self) -> str:
         return self.file_name
+
+    def get_absolute_url(self) -> str:
+        return reverse("view_import", args=[self.pk])
 
     @property
     def file_name(self) -> str:

@@ -12,19 +12,22 @@ from common.text import as_seen, without_marks, without_radicals
 from history.errors import DomainError
 from home.errors import unavailable
 from organization.rules import NotPermitted
+from web.late_steps import answer_late
 
 logger = logging.getLogger(__name__)
 
 
 class DomainErrorMiddleware(Middleware):
-    """409 with the error's own Japanese message, 503 while nothing can be written; refusals of the table stay 403."""
+    """409 with the error's own Japanese message, 503 while nothing can be written; a lack of permission stays 403."""
 
     def process_exception(self, request: HttpRequest, exception: Exception) -> HttpResponse | None:
         """The page for a domain error, or for a database that takes no writes now; None leaves the rest to Django."""
         if answer := unavailable(request, exception):
             logger.warning("could not write to the database")
             return answer
-        if not isinstance(exception, DomainError) or isinstance(exception, NotPermitted):
+        if isinstance(exception, NotPermitted):
+            return answer_late(request, exception)
+        if not isinstance(exception, DomainError):
             return None
         return render(request, "409.html", {"message": str(exception)}, status=409)
 

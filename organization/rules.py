@@ -65,8 +65,9 @@ _CONDITIONS = {
 class NotPermitted(DomainError):
     """権限なし: the role, the department or the present state refuses the action."""
 
-    def __init__(self, action: str) -> None:
+    def __init__(self, action: str, row: Model | None = None) -> None:
         self.action = action
+        self.row = row
         super().__init__(
             f"「{localize(RULES[action].label)}」はできません。担当の役割、所管課または現在の状態では実行できない操作です。"
         )
@@ -217,7 +218,7 @@ def require(actor: Actor, action: str, row: Model) -> None:
     else:
         allowed = _is_granted_on(actor, action, row)
     if not allowed:
-        raise NotPermitted(action)
+        raise NotPermitted(action, row)
 
 
 def find(rows: QuerySet[Row], actor: Actor, action: str, **lookup: object) -> Row:

@@ -26,7 +26,6 @@ from organization import rules
 from organization.http import SignedInRequest
 from organization.paper_approvals import PaperApprovalMissing, works_alone
 from registry.cells.filing import Filing
-from registry.cells.forms import ReviewForm
 from registry.cells.lines import PlacedComment, SheetLine
 from registry.cells.states import SEE_COMMENTS
 from registry.cells.views import ReviewView
@@ -41,7 +40,6 @@ from registry.procedure.views import handed_on_message, links_to, registered_mes
 from registry.views import ending_context
 from web.editing import ServiceFormView
 from web.forms import StepForm
-from web.late_steps import MovedFiling, answer_late
 from web.paper_approvals import PaperApprovalForm
 
 
@@ -201,18 +199,6 @@ class FilingReviewView(FilingView, ReviewView):
     @cached_property
     def review_route(self) -> str:  # type: ignore[override]
         return f"review_{self.kind.code}"
-
-    def dispatch(self, request: HttpRequest, *args: builtins.object, **kwargs: builtins.object) -> HttpResponseBase:
-        """A colleague may have ended the review while a comment or a reason was being typed."""
-        try:
-            return super().dispatch(request, *args, **kwargs)
-        except rules.NotPermitted:
-            version = self.kind.model.objects.get(pk=self.kwargs["pk"])
-            is_from_page = "return_reason" in request.POST
-            if not (is_from_page and rules.is_refused_by_state(self.user, self.url_name, version)):
-                raise
-            filing = MovedFiling(self.kind.short, version.name, filings.page_of(version), version.get_status_display())
-            return answer_late(request, "審査", filing, [ReviewForm(request.POST)])
 
     def save_comment(self, line: SheetLine, own: PlacedComment | None, text: str) -> None:
         comment_on_cell(cast(AnswerLine, line), text=text, actor=self.user)

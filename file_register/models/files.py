@@ -4,6 +4,7 @@ from collections.abc import Iterable
 
 from django.db import models
 from django.db.models import F, Q
+from django.urls import reverse
 from django.utils import timezone
 
 from common.fields import PartialDateField
@@ -164,6 +165,9 @@ class PersonalFileVersion(DepartmentScoped, FiledVersion):
 
     def __str__(self) -> str:
         return self.name
+
+    def get_absolute_url(self) -> str:
+        return reverse("view_personalfile", args=[self.file_id])
 
     def parents_to_lock(self) -> models.QuerySet[PersonalFile]:
         return PersonalFile.objects.filter(pk=self.file_id)

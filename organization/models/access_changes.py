@@ -2,6 +2,7 @@
 
 from django.core.serializers.json import DjangoJSONEncoder
 from django.db import models
+from django.urls import reverse
 
 from history.models import TrackedWrites, trail
 from organization.models.users import User
@@ -52,6 +53,9 @@ class AccessChange(TrackedWrites):
 
     def __str__(self) -> str:
         return f"{self.user.name}：{self.summary}"
+
+    def get_absolute_url(self) -> str:
+        return reverse("access_change_list")
 
     @property
     def actor_label(self) -> str:

@@ -7,6 +7,7 @@ from typing import ClassVar, Self
 from django.core.exceptions import ValidationError
 from django.db import models
 from django.db.models import F, Q
+from django.urls import reverse
 
 from common import regime
 from common.business_number import LONGEST, BusinessNumberError, parse, validate_business_number
@@ -280,6 +281,9 @@ class ActivityVersion(DepartmentScoped, FiledVersion):
 
     def __str__(self) -> str:
         return self.name
+
+    def get_absolute_url(self) -> str:
+        return reverse("view_activity", args=[self.activity_id])
 
     def clean(self) -> None:
         """A business keeps the number that it was given (domain §1.3)."""

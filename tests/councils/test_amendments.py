@@ -66,7 +66,7 @@ def test_an_amendment_is_written_enacted_and_filed_on_its_pages(secretary):
     early = secretary.post(file, {"filed_on": "R3.10.1", "filing_note": ""})
     assert (early.status_code, "公布日より前" in early.content.decode()) == (422, True)
     assert secretary.post(file, {"filed_on": "R3.11.1", "filing_note": ""}).status_code == 303
-    assert secretary.get(reverse("edit_amendment", args=[row.pk])).status_code == 403
+    assert secretary.get(reverse("edit_amendment", args=[row.pk])).status_code == 409
 
 
 def test_two_people_who_edit_at_once_see_both_versions(secretary):

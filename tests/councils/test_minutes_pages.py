@@ -158,7 +158,7 @@ def test_settled_minutes_are_not_written_in_until_they_are_sent_back_with_a_reas
     secretary.post(page("settle_minutes", minutes), {"reason": ""})
     said = minutes.utterances.first()
     given = {"speaker": "委員", "text": "あとから", "lock": 0}
-    assert secretary.post(page("edit_utterance", said), given).status_code == 403
+    assert secretary.post(page("edit_utterance", said), given).status_code == 409
     assert "発言内容" in secretary.get(page("view_minutes", minutes)).content.decode()
     assert secretary.post(page("return_minutes", minutes), {"reason": ""}).status_code == 422
     assert secretary.post(page("return_minutes", minutes), {"reason": "発言者の誤り"}).status_code == 303

@@ -145,7 +145,7 @@ def test_the_office_enters_a_schools_answer_and_closes_and_opens_again(office, i
     told = office.post(steps["remind"])
     assert (told.status_code, "督促する課がありません" in told.content.decode()) == (422, True)
     assert office.post(steps["close"]).status_code == 303
-    assert office.get(address).status_code == 403
+    assert office.get(address).status_code == 409
     assert office.post(steps["reopen"], {"due_on": "R1.5.1", "reason": "追加のため"}).status_code == 422
     today = timezone.localdate()
     assert office.post(steps["reopen"], {"due_on": f"{today:%Y-%m-%d}", "reason": "追加のため"}).status_code == 303

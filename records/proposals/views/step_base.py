@@ -4,12 +4,9 @@ from typing import Any
 
 from django.db import transaction
 from django.db.models import QuerySet
-from django.forms import BaseForm
-from django.http import HttpRequest, HttpResponse, HttpResponseBase
 from django.utils.functional import cached_property
 
 from common.municipality import localize
-from organization import rules
 from records.filings.sheets import RecordSheet
 from records.models import Proposal, RecordVersion
 from records.proposals.forms.steps import ReasonForm, WithoutFieldsForm
@@ -18,15 +15,12 @@ from records.review.services import inquiries
 from registry.coming import merge_notes
 from web import page_versions
 from web.editing import ServiceFormView
-from web.forms import StepForm
-from web.late_steps import MovedFiling, answer_late
 
 
 class StepView(ServiceFormView):
-    """A step on a proposal. Where the proposal's state no longer allows it, what was typed is given back (409).
+    """A step on a proposal.
 
     warns_of_inquiries  whether it names the unanswered 照会, which never block a step
-    late_form_class     another form of its page, whose texts are given back too
     """
 
     queryset: QuerySet = Proposal.objects.select_related("department__parent")
@@ -34,7 +28,6 @@ class StepView(ServiceFormView):
     form_class: type[WithoutFieldsForm] = ReasonForm
     context_object_name = "row"
     warns_of_inquiries = False
-    late_form_class: type[BaseForm] = StepForm
 
     @property
     def proposal(self) -> Proposal:
@@ -51,23 +44,6 @@ class StepView(ServiceFormView):
         """Of the proposal with all its sheets and papers."""
         return file_version(self.proposal)
 
-    def dispatch(self, request: HttpRequest, *args: Any, **kwargs: Any) -> HttpResponseBase:
-        """403 for those who could not take the step in any state."""
-        try:
-            return super().dispatch(request, *args, **kwargs)
-        except rules.NotPermitted:
-            self.object = self.queryset.get(pk=kwargs["pk"])
-            may_see = rules.may_on(self.user, "view_proposal", self.proposal)
-            if not may_see or not rules.is_refused_by_state(self.user, self.url_name, self.object):
-                raise
-            return self._too_late()
-
-    def _too_late(self) -> HttpResponse:
-        proposal = self.proposal
-        filing = MovedFiling("案件", proposal.title, proposal.get_absolute_url(), proposal.shown_state.label)
-        forms = [self.form_class(self.request.POST), self.late_form_class(self.request.POST)]
-        return answer_late(self.request, self.title, filing, forms)
-
     def get_initial(self) -> dict[str, Any]:
         """The version is read before the sheets, so that a write in between makes the page stale."""
         return {"version": self.version}
@@ -75,7 +51,7 @@ class StepView(ServiceFormView):
     @transaction.atomic
     def perform(self, form: WithoutFieldsForm) -> object:
         """A released POST has only the field `version`, which cannot say what changed."""
-        if not page_versions.is_sent(self.request):
+        if not page_versions.is_required(self.request):
             require_version(self.proposal, form.cleaned_data["version"])
         return super().perform(form)
 

@@ -9,6 +9,8 @@ from django.urls import NoReverseMatch, get_resolver, reverse
 
 from organization.models import Role
 from organization.permissions import PUBLIC_PAGES, RULES
+from public.registers import KINDS as PUBLIC_KINDS
+from public.registers import REGISTERS
 from records.sheets.kinds import KINDS
 from tests.client import Client
 from tests.organization.factories import person
@@ -27,7 +29,7 @@ WITHOUT_TOKEN = {
 }
 TYPED = "入力した見本の文"
 # No row is needed, because the refusal comes before the view.
-ARGUMENTS = [1, next(iter(KINDS.values())), "2024-04-01", uuid4(), "csv"]
+ARGUMENTS = [1, next(iter(KINDS.values())), "2024-04-01", uuid4(), next(iter(REGISTERS)), next(iter(PUBLIC_KINDS))]
 
 
 def url_of(name):

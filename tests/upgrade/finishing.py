@@ -14,10 +14,12 @@ from urllib.parse import urljoin
 
 import pytest
 from django.apps import apps
+from django.core import mail
 from django.db import transaction
-from django.test import Client
+from django.test import Client, override_settings
 from django.urls import reverse
 from django.utils import timezone
+from django_tasks import TaskContext
 from lxml import html
 
 from printing.prose.filling import TO_FILL
@@ -45,6 +47,8 @@ ENDS = {
     "drafted_change_within_period": ("records.Proposal", (*DEPARTMENT, OFFICE[0]), {"notified"}),
     "approved_final_report": ("incidents.Statement", OFFICE[:1], {"issued"}),  # no head, so no second approval
     "drafted_release": ("incidents.Statement", OFFICE, {"issued"}),
+    "approved_letter": ("incidents.Statement", OFFICE[:1], {"issued"}),
+    "paused_interview": ("records.Proposal", (*DEPARTMENT, OFFICE[0]), {"notified"}),
 }
 DAYS_AHEAD = 90
 OUTSIDE = Path(__file__).parents[1] / "files" / "outside"
@@ -193,7 +197,7 @@ def offered_input(rows):
     """Reads whether the script of the editor's address is offered the input, and the purpose that is stored."""
     draft = rows.get()
     client, _ = signed_in(DEPARTMENT[0])
-    address = reverse("edit_activity", args=[draft.pk])
+    address = reverse("edit_personal_file" if hasattr(draft, "file") else "edit_activity", args=[draft.pk])
     kept = client.get(reverse("form_buffer"), {"form": f"{address}#0"}).json()["kept"]
     return [[UNSAVED in one["typed"] for one in kept], draft.purpose]
 
@@ -231,12 +235,50 @@ def approved_paper(statement):
     }
 
 
+def public_page(incident):
+    """Reads the entry on the incident's public page, with its release, and the same as JSON."""
+    page = Client().get(reverse("public_entry", args=["incidents", incident.token]))
+    data = Client().get(reverse("public_entry_json", args=["incidents", incident.token]))
+    return {"page": words(html.fromstring(page.text).find(".//article")), "json": data.json()}
+
+
+def printed_sheets(proposal):
+    return [printed_sheet(record) for record in proposal.records()]
+
+
+def answers(proposal):
+    """Reads what the interview has written so far."""
+    (record,) = proposal.records()
+    typed = [record.purpose, record.partner_name, record.provided_items, record.received_items, record.linked_on.text]
+    return {"typed": typed, "chosen": dict(record.answers)}
+
+
+def pair(rows):
+    """Reads the status, how many sheets there are, and the partners and 業務 that they name."""
+    records = rows.get().records()
+    return [rows.get().status, len(records), {(record.partner.name, record.activity_name) for record in records}]
+
+
+def posting(rows):
+    return list(apps.get_model("incidents.ReleasePosting").objects.filter(statement__in=rows).values_list("is_removed"))
+
+
+def unsaved_in_editor(rows):
+    client, _ = signed_in(DEPARTMENT[0])
+    return UNSAVED in client.get(reverse("edit_paper", args=[rows.get().pk])).text
+
+
 # What the release itself read of a case is recorded, and must be read again before and after the case's end.
 WORDS = {
     "accepted_change_within_period": printed_sheet,
     "drafted_change_within_period": drafted_period,
     "approved_final_report": approved_paper,
     "drafted_release": sections,
+    "announced_incident": public_page,
+    "posted_release": approved_paper,
+    "approved_letter": approved_paper,
+    "contract_with_linkage": printed_sheets,
+    "paused_interview": answers,
 }
 # Nobody has approved these, so the upgrade rewords them: what was entered stays, and what was inferred goes.
 REDRAFTED = {
@@ -248,7 +290,10 @@ REDRAFTED = {
 COMMENT = "対象者を具体的に書いてください。（見本）"
 ANSWERED_COMMENT = "電話番号は必要ですか。（見本）"
 REPLY = "連絡に使うため必要です。（見本）"
+SAVED = "保存済みの目的（見本）"
 UNSAVED = "入力の途中の目的（見本）"
+RETYPED = "書き直している途中の目的（見本）"
+MAIL_ADDRESS = "mihon@example.com"
 TALK = ["draft", (COMMENT, ""), (ANSWERED_COMMENT, REPLY), True]
 BOTH_CHANGES = [True, "先に変わる目的（見本）", "収納管理課長（見本）"]
 # What waits for a day or for somebody outside. By the case's name: its model, what is read of it, and the answer.
@@ -290,7 +335,17 @@ WAITING = {
     "returned_activity": ("registry.ActivityVersion", talk, TALK),
     "accepted_after_return": ("records.Proposal", reason_of_return, ["notified", True, True]),
     "unsaved_record": ("records.Proposal", saved_input, UNSAVED),
-    "unsaved_activity": ("registry.ActivityVersion", offered_input, [[True], "保存済みの目的（見本）"]),
+    "retyped_record": ("records.Proposal", saved_input, UNSAVED),
+    "unsaved_paper": ("records.Paper", unsaved_in_editor, True),
+    "unsaved_activity": ("registry.ActivityVersion", offered_input, [[True], SAVED]),
+    "unsaved_file": ("file_register.PersonalFileVersion", offered_input, [[True], SAVED]),
+    "contract_with_linkage": (
+        "records.Proposal",
+        pair,
+        ["notified", 2, {("見本照会サービス株式会社", "口座の照会に関する業務（見本）")}],
+    ),
+    "announced_incident": ("incidents.Incident", publication, ["open", "at_once", False]),
+    "posted_release": ("incidents.Statement", posting, [(False,)]),
     "incident_with_apology": ("incidents.Incident", contacts, [("phone", False)]),
 }
 # By version and case, where a release stored something else. 0.6.0 passed a subcontractor on to the next company.
@@ -454,6 +509,32 @@ def finish(name, key):
     raise Stranded("\n".join(log))
 
 
+def run_queued(key):
+    """Runs an entry of the queue as the worker does."""
+    entry = apps.get_model("django_tasks_database.DBTaskResult").objects.ready().get(pk=key)
+    context = [TaskContext(task_result=entry.task_result)] if entry.task.takes_context else []
+    entry.task.call(*context, *entry.task_result.args, **entry.task_result.kwargs)
+    return entry.task_result.args
+
+
+def send_queued_mail(key):
+    mail.outbox = []
+    with override_settings(EMAIL_BACKEND="django.core.mail.backends.locmem.EmailBackend"):
+        run_queued(key)
+    if (recipients := [message.to for message in mail.outbox]) != [[MAIL_ADDRESS]]:
+        raise Stranded(f"sent to {recipients}")
+
+
+def do_queued_job(key):
+    (job_key,) = run_queued(key)
+    job = apps.get_model("notices.Job").objects.get(pk=job_key)
+    if job.state != "done":
+        raise Stranded(f"{job.state}: {job.message}")
+
+
+QUEUED = {"queued_mail": send_queued_mail, "queued_job": do_queued_job}
+
+
 def compare_words(name, recorded):
     """Raises Stranded unless the case reads as the release recorded it."""
     model = (ENDS | WAITING)[name][0]
@@ -465,6 +546,17 @@ def compare_words(name, recorded):
             raise Stranded(f"{found} should have {entered} and none of {inferred}")
     elif found != recorded["words"][name]:
         raise Stranded(f"{found} in place of {recorded['words'][name]}")
+
+
+def compare_issued_paper(name, recorded):
+    """Raises Stranded unless it went out as it was approved. The issue drops an empty section, which never printed."""
+    issued = approved_paper(apps.get_model("incidents.Statement").objects.get(pk=recorded["keys"][name]))
+    found, approved = (
+        paper | {"sections": [[heading, text] for heading, text in paper["sections"] if text]}
+        for paper in (issued, recorded["words"][name])
+    )
+    if found != approved:
+        raise Stranded(f"{found} in place of {approved}")
 
 
 @contextmanager
@@ -485,11 +577,15 @@ def stranded(recorded, version):
             try:
                 if name in WORDS:
                     compare_words(name, recorded)
-                if name in WAITING:
+                if name in QUEUED:
+                    QUEUED[name](key)
+                elif name in WAITING:
                     look_at(name, key, version)
                 else:
                     finish(name, key)
-                    if name in WORDS.keys() - REDRAFTED.keys():
+                    if WORDS.get(name) is approved_paper:
+                        compare_issued_paper(name, recorded)
+                    elif name == "drafted_change_within_period":
                         compare_words(name, recorded)
             except Stranded as pages:
                 found[name] = str(pages)

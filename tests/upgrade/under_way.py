@@ -3,6 +3,7 @@
 import json
 import re
 import uuid
+from collections import Counter
 from datetime import date, time, timedelta
 from functools import partial
 from io import BytesIO
@@ -10,11 +11,13 @@ from io import BytesIO
 from django.db import transaction
 from django.urls import reverse
 from django.utils import timezone
+from django_tasks_db.models import DBTaskResult
 from lxml import html
 from openpyxl import Workbook
 
 from assessments.services.public_entries import show_assessment
 from assessments.services.sheets import attach_assessment_sheet
+from audits.services.trail_checks import ask_for_check
 from councils.agenda.services.agenda import add_block, add_item
 from councils.meetings.services.attendance import record_all_present
 from councils.meetings.services.meetings import close_meeting, open_meeting
@@ -39,12 +42,15 @@ from history.writing import SYSTEM
 from incidents.cases.services.measures import edit_measures
 from incidents.cases.services.reporting import close_incident
 from incidents.duties.services.tellings import edit_tellings
-from incidents.models import Incident, Publication
+from incidents.models import Incident, Publication, Statement
+from incidents.publication.services.postings import post_release
 from incidents.publication.services.publishing import decide_publication, publish_incident, word_incident
 from incidents.statements.completeness import OPEN_KEYS
 from incidents.statements.services import Words, draft_statement, edit_statement, issue_statement
+from notices.tasks import run_job, send_text
 from organization.models import User
 from organization.paper_approvals import PaperApproval
+from printing.models import SheetLayout
 from printing.prose.filling import TO_FILL
 from records.contracts.services.partners import create_partner
 from records.contracts.services.successions import succeed_partner
@@ -52,6 +58,7 @@ from records.contracts.services.supervision import add_supervision
 from records.filings import services as filings
 from records.interview.script import pages_of
 from records.interview.services import answer_questions, start_interview
+from records.papers.services.papers import create_paper
 from records.planning.procedures import Plan
 from records.proposals.services.drafting import add_records, create_proposal, edit_record
 from records.proposals.services.settling import accept_proposal
@@ -78,7 +85,8 @@ from tests.assessments import factories as assessments
 from tests.councils.factories import meeting_of
 from tests.disclosures import letters, steps
 from tests.disclosures.factories import received
-from tests.file_register.factories import changed_file, registered_file
+from tests.editors import record_values
+from tests.file_register.factories import changed_file, file_draft, registered_file
 from tests.incidents.factories import answered, edited, known, sent
 from tests.organization.one_officer import choose_one_officer
 from tests.records import factories as records
@@ -86,7 +94,7 @@ from tests.records.factories import LINKAGE_VALUES
 from tests.registry.factories import VALUES
 from tests.registry.test_plans import plan_of
 from tests.upgrade import finishing
-from tests.upgrade.finishing import ANSWERED_COMMENT, COMMENT, DAYS_AHEAD, OUTSIDE, REPLY, UNSAVED
+from tests.upgrade.finishing import ANSWERED_COMMENT, COMMENT, DAYS_AHEAD, OUTSIDE, REPLY, RETYPED, SAVED, UNSAVED
 from web.tasks import reminders
 
 TODAY = timezone.localdate()
@@ -130,13 +138,11 @@ def cancelled_with_its_draft():
     return case
 
 
-def interview_halfway():
+def interview_halfway(title="口座振替の電算結合（見本）"):
     clerk = user("shuno-tanto")
     activity = ActivityVersion.objects.as_of(TODAY).filter(department=department()).earliest("pk")
     plan = Plan(department(), [LINKAGE], activity, activity.name)
-    proposal = start_interview(
-        plan, title="口座振替の電算結合（見本）", purpose="口座振替のため。（見本）", token=uuid.uuid4(), actor=clerk
-    )
+    proposal = start_interview(plan, title=title, purpose="口座振替のため。（見本）", token=uuid.uuid4(), actor=clerk)
     typed = {"partner_name": "見本株式会社", "provided_items": "氏名、口座番号", "received_items": "振替の結果"}
     typed["linked_on"] = SOON
     for page in pages_of(proposal.records()[0])[1:4]:
@@ -508,36 +514,105 @@ def returned_activity():
     return version
 
 
-def editor_form(client, address):
-    (form,) = html.fromstring(client.get(address).text).xpath("//form[.//*[@name='purpose']]")
+def editor_form(client, address, box="purpose"):
+    (form,) = html.fromstring(client.get(address).text).xpath("//form[.//*[@name=$box]]", box=box)
     return form
 
 
-def unsaved_record():
-    """The editor has sent its whole form to the autosave."""
-    proposal = drafted_linkage("見本信用組合")
-    arguments = [LINKAGE, records.the_record(proposal).pk]
+def buffered_boxes(form, text):
+    """Return every box of the form as static/js/buffer.js sends it, with `text` as the purpose."""
+    counts = Counter()
+    boxes = []
+    for field in form.xpath(".//*[self::input or self::select or self::textarea][@name][not(@type='hidden')]"):
+        name = f"{field.name}="
+        if field.tag == "select":
+            chosen = field.xpath(".//option[@selected]/@value")
+            value = chosen if chosen or field.multiple else field.value_options[:1]
+        elif field.get("type") in ("checkbox", "radio"):
+            name += field.get("value", "on")
+            value = field.checked
+        else:
+            value = text if field.name == "purpose" else (field.value or "").removeprefix("\n")
+        counts[name] += 1
+        wrapping = "".join(finishing.words(label) for label in field.iterancestors("label"))
+        label = re.sub("必須|任意", "", field.get("aria-label") or finishing.label_of(field) or wrapping, count=1)
+        boxes.append({"key": f"{name}#{counts[name]}", "label": label.strip(), "value": value})
+    return boxes
+
+
+def type_into(address, opening, text=UNSAVED):
+    """These editors open only for somebody who has a buffer, so an empty one comes first."""
     client, _ = finishing.signed_in("shuno-tanto")
-    form = editor_form(client, reverse("edit_record", args=arguments))
-    typed = finishing.values_of(form, {}) | {"purpose": UNSAVED}
-    assert client.post(reverse("autosave_record", args=arguments), typed).status_code == 200
+    buffer = reverse("form_buffer", query={"form": f"{address}#0"})
+    assert client.post(buffer, {"buffered_as": opening, "typed": "{}"}).status_code == 204
+    form = editor_form(client, address)
+    hidden = form.xpath(".//input[@type='hidden']")
+    base = [[field.name, field.value or ""] for field in hidden if not field.name.endswith("token")]
+    as_json = partial(json.dumps, ensure_ascii=False, separators=(",", ":"))
+    typed = as_json({"base": as_json(base), "fields": buffered_boxes(form, text)})
+    assert client.post(buffer, {"buffered_as": opening, "typed": typed}).status_code == 204
+    client.logout()
+
+
+def unsaved_record(partner_name="見本信用組合"):
+    """The autosave has been sent the whole form."""
+    proposal = drafted_linkage(partner_name)
+    record = records.the_record(proposal)
+    client, _ = finishing.signed_in("shuno-tanto")
+    typed = record_values(record) | {"purpose": UNSAVED}
+    assert client.post(reverse("autosave_record", args=[LINKAGE, record.pk]), typed).status_code == 200
     client.logout()
     return proposal
 
 
-def unsaved_activity():
-    """The typed box is kept in the shape that static/js/buffer.js gives it."""
-    draft = drafted_activity("納付の委託に関する業務（見本）", purpose="保存済みの目的（見本）")
-    address = reverse("edit_activity", args=[draft.pk])
+def retyped_record():
+    """The page that shows an autosaved text keeps what is typed over it in a buffer of the form."""
+    proposal = unsaved_record("見本信託銀行")
+    type_into(reverse("edit_record", args=[LINKAGE, records.the_record(proposal).pk]), "3", RETYPED)
+    return proposal
+
+
+def unsaved_paper():
+    proposal = drafted_linkage("見本ネット銀行")
+    layout = SheetLayout.objects.as_of(TODAY).get(code="paper-linkage")
+    paper = create_paper(proposal, layout=layout, token=uuid.uuid4(), actor=user("shuno-tanto"))
     client, _ = finishing.signed_in("shuno-tanto")
-    hidden = editor_form(client, address).xpath(".//input[@type='hidden']")
-    base = [[field.name, field.value or ""] for field in hidden if not field.name.endswith("token")]
-    as_json = partial(json.dumps, ensure_ascii=False, separators=(",", ":"))
-    typed = as_json({"base": as_json(base), "fields": [{"key": "purpose=#1", "label": "業務の目的", "value": UNSAVED}]})
-    buffer = reverse("form_buffer", query={"form": f"{address}#0"})
-    assert client.post(buffer, {"buffered_as": "1", "typed": typed}).status_code == 204
+    form = editor_form(client, reverse("edit_paper", args=[paper.pk]), "text_outline")
+    typed = dict(form.form_values()) | {"text_outline": UNSAVED}
+    typed.pop("page_token", None)  # as static/js/autosave.js does
+    assert client.post(form.get("data-autosave-url"), typed).status_code == 200
     client.logout()
+    return paper
+
+
+def unsaved_activity():
+    draft = drafted_activity("納付の委託に関する業務（見本）", purpose=SAVED)
+    type_into(reverse("edit_activity", args=[draft.pk]), "1")
     return draft
+
+
+def unsaved_file():
+    draft = file_draft(department(), name="納付の委託先ファイル（見本）", purpose=SAVED)
+    type_into(reverse("edit_personal_file", args=[draft.pk]), "2")
+    return draft
+
+
+def contract_with_linkage():
+    """Both sheets were filed in one 案件, with the same partner and 業務, for the present fiscal year."""
+    activity = activity_in_force("口座の照会に関する業務（見本）")
+    company = partner("見本照会サービス株式会社")
+    proposal = create_proposal(
+        title="口座照会の委託と電算結合（見本）", department=department(), token=uuid.uuid4(), actor=SYSTEM
+    )
+    period = {"continues_from": "", "period_from": "令和8年4月1日", "period_to": "令和9年3月31日"}
+    own = {OUTSOURCING: period, LINKAGE: {"linked_on": "令和8年4月1日", "linked_until": "令和9年3月31日"}}
+    for kind, values in own.items():
+        (record,) = add_records(proposal, kind=kind, activities=[activity], token=uuid.uuid4(), actor=SYSTEM)
+        named = {"activity_name": activity.name, "department_name": "区民部　収納課"}
+        named |= {"partner": company, "partner_name": company.name}
+        records.edited(record, **records.VALUES[kind.code] | records.CONFIRMED | named | values)
+    proposal = approve_proposal(request_approval(proposal, actor=SYSTEM), actor=SYSTEM, on=TODAY)
+    return accept_proposal(proposal, actor=SYSTEM, routes=dict.fromkeys(proposal.records(), Route.NOTIFICATION))
 
 
 def contract_of_this_year(name):
@@ -556,12 +631,13 @@ def drafted_change_within_period():
 
 
 APOLOGIZED = "口座振替の通知の誤送付（見本）"
+ANNOUNCED = "納税通知書の誤送付（見本）"
 
 
-def completed_statement(kind, law="", number=None):
+def completed_statement(kind, law="", number=None, title=APOLOGIZED):
     """Its words are those that were composed. Only what the paper cannot leave without is typed, or left open."""
     officer = user("kokai-tanto")
-    case = Incident.objects.get(title=APOLOGIZED)
+    case = Incident.objects.get(title=title)
     row = draft_statement(case, kind=kind, law=law, paper_day=TODAY, token=uuid.uuid4(), actor=officer)
     words = {}
     follow_ups = {}
@@ -573,8 +649,8 @@ def completed_statement(kind, law="", number=None):
     return edit_statement(row, **head, words=words, follow_ups=follow_ups, lock=row.lock, actor=officer)
 
 
-def approved_statement(kind, number):
-    row = completed_statement(kind, "act", number)
+def approved_statement(kind, number, law="act", title=APOLOGIZED):
+    row = completed_statement(kind, law, number, title)
     dispatch = submit_paper(row.PAPER_KIND, row, on=TODAY, actor=user("kokai-tanto"))
     approve_dispatch(dispatch, on=TODAY, actor=user("kokai-kacho"))
     row.refresh_from_db()
@@ -615,6 +691,50 @@ def incident_with_apology():
         "contact": case.contact,
     }
     return word_incident(case, **words, names_checked=True, reason="", lock=case.lock, on=TODAY, actor=officer)
+
+
+def announced_incident():
+    """It is published in the office's words, which are not the department's. Its release is on its public page.
+
+    The next two cases are papers of this incident.
+    """
+    by = {"on": TODAY, "actor": user("kokai-tanto")}
+    facts = {
+        "has_private_note": True,
+        "summary": "封入機の設定を誤り、別の方の通知書を同封した。人事の担当に連絡済み。（見本）",
+        "cause": "封入機の設定を1人で変更したため（見本）",
+        "contact": "練馬区　区民部　収納課",
+        "telephone": "03-0000-0000（見本）",
+        "data_items": "氏名、住所、税額",
+        "has_my_number": False,
+        "recovery": "part",
+        "recovery_note": "残りは返信用の封筒で回収（見本）",
+        "leakage": "yes",
+        "secondary_damage": "none",
+        "media": "紙",
+    }
+    case = incident(ANNOUNCED, "1200名分", facts, rule43_4="yes")
+    summary = "納税通知書を、別の方の通知書と同じ封筒に入れて送付しました。（見本）"
+    checked = {"public_summary": summary, "names_checked": True, "reason": ""}
+    case = word_incident(case, public_title=ANNOUNCED, contact=case.contact, **checked, lock=case.lock, **by)
+    way = {"publication": Publication.AT_ONCE, "publication_ground": "対象者が多いため（見本）"}
+    case = decide_publication(case, **way, **checked, lock=case.lock, **by)
+    case = publish_incident(case, published_on=TODAY, lock=case.lock, **by)
+    release = approved_statement("press-release", None, "", ANNOUNCED)
+    posted = Particulars(sent_on=TODAY, way=Way.LETTER)
+    release = issue_statement(release, issued_on=TODAY, lock=release.lock, particulars=posted, **by)
+    post_release(release, names_checked=True, **by)
+    return case
+
+
+def queued_mail():
+    queued = send_text.enqueue(finishing.MAIL_ADDRESS, "更新前のメール（見本）", "更新の後に届きます。（見本）")
+    return DBTaskResult.objects.get(pk=queued.id)
+
+
+def queued_job():
+    job = ask_for_check(actor=user("kokai-tanto"))
+    return DBTaskResult.objects.get(task_path=run_job.module_path, args_kwargs__args__0=job.pk)
 
 
 def held_upload():
@@ -678,10 +798,20 @@ CASES = {
     "returned_activity": returned_activity,
     "accepted_after_return": accepted_after_return,
     "unsaved_record": unsaved_record,
+    "retyped_record": retyped_record,
+    "unsaved_paper": unsaved_paper,
     "unsaved_activity": unsaved_activity,
+    "unsaved_file": unsaved_file,
+    "contract_with_linkage": contract_with_linkage,
+    "paused_interview": lambda: interview_halfway("収納の照会の電算結合（見本）"),
     "incident_with_apology": incident_with_apology,
     "approved_final_report": lambda: approved_statement("leak-report-final", "見本第110号"),
     "drafted_release": lambda: completed_statement("press-release"),
+    "announced_incident": announced_incident,
+    "posted_release": lambda: Statement.objects.get(incident__title=ANNOUNCED, kind="press-release"),
+    "approved_letter": lambda: approved_statement("incident-notice", "見本第111号", "", ANNOUNCED),
+    "queued_mail": queued_mail,
+    "queued_job": queued_job,
 }
 
 
@@ -696,6 +826,5 @@ def add_cases():
         if name in finishing.WORDS:
             words[name] = finishing.WORDS[name](type(row).objects.get(pk=row.pk))
     reminders.send_all(TODAY)  # as in a ward in use, so that a later notice of a new task is due to the upgrade
-    print(
-        json.dumps({"moment": timezone.now().isoformat(), "keys": keys, "words": words}, ensure_ascii=False, indent=1)
-    )
+    recorded = {"moment": timezone.now().isoformat(), "keys": keys, "words": words}
+    print(json.dumps(recorded, ensure_ascii=False, indent=1, default=str))

@@ -2,5 +2,3 @@
 
 In the order of the work: `members`, `meetings`, `agenda`, `papers`, `minutes`, `follow_ups`, `amendments`.
 """
-
-import common.old_paths  # noqa: F401

@@ -3,5 +3,3 @@
 In the order of the work: `cases`, `requesters`, `deadlines`, `decisions`, `letters`, `redaction`, `execution`,
 `appeals`, `statistics`.
 """
-
-import common.old_paths  # noqa: F401

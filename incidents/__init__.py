@@ -2,5 +2,3 @@
 
 In the order of the work: `cases`, `timeline`, `duties`, `statements`, `spreading`, `publication`.
 """
-
-import common.old_paths  # noqa: F401

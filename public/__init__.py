@@ -1,1 +1,0 @@
-import common.old_paths  # noqa: F401

@@ -2,5 +2,3 @@
 
 In the order of the work: `planning`, `proposals`, `sheets`, `papers`, `review`, `register`, `contracts`, `surveys`.
 """
-
-import common.old_paths  # noqa: F401

@@ -5,14 +5,13 @@ from functools import cache
 from urllib.parse import urlencode
 
 import pytest
-from django.urls import resolve
+from django.urls import URLResolver, get_resolver, resolve
 
 from organization import rules
 from organization.models import User
 from organization.permissions import PUBLISHED, RULES
 from tests.e2e import pages
 from tests.home.test_every_form import _ward, signed_in  # noqa: F401
-from tests.upgrade.interface import routes
 
 pytestmark = [pytest.mark.django_db, pytest.mark.only_on("sqlite"), pytest.mark.usefixtures("_ward")]
 NUMBERS = ["0", "1872", "9999", "2147483648", "9" * 25]
@@ -36,11 +35,21 @@ def test_a_day_before_the_calendar_or_at_its_end_is_no_server_error():
     assert failures(signed_in("kokai-tanto"), [f"/impact/activity/1/{day}.pdf" for day in DAYS]) == []
 
 
+def routes(resolver, prefix):
+    """Yield the name and the whole pattern of every URL."""
+    for entry in resolver.url_patterns:
+        pattern = prefix + str(entry.pattern)
+        if isinstance(entry, URLResolver):
+            yield from routes(entry, pattern)
+        else:
+            yield entry.name, pattern
+
+
 @pytest.mark.sweep
 @pytest.mark.parametrize("username", ["kokai-tanto", "kanri", "shuno-tanto"])
 def test_no_number_in_a_path_is_a_server_error(username):
     user = User.objects.get(username=username)
-    named = (line.split(" ", 1) for line in routes() if "<int:" in line)
+    named = [(name, pattern) for name, pattern in routes(get_resolver(), "/") if "<int:" in pattern]
     # The permission table refuses the others before any view reads a number.
     patterns = {pattern for name, pattern in named if name not in RULES or name in PUBLISHED or rules.may(user, name)}
     words = {"<kind:kind>": "linkage", "<slug:kind>": "activity", "<slug:day>": DAYS[0], "<slug:rule>": "K8"}

@@ -9,8 +9,6 @@ from graphlib import CycleError, TopologicalSorter
 import pytest
 from django.conf import settings
 
-from common.old_paths import table
-
 APPS = ("records", "disclosures", "councils", "incidents")
 DJANGOS = {"models", "migrations", "management", "templatetags"}
 AT_THE_ROOT = {
@@ -59,19 +57,6 @@ def test_an_app_is_a_list_of_subjects_that_say_what_they_hold(app):
 def test_no_modules_form_a_cycle_at_import_time():
     assert cycle_in({"a": "import b", "b": "from c import d", "c.d": "from a import name", "c": ""})
     assert cycle_in({name: path.read_text() for name, path in modules().items() if name.startswith(APPS)}) == []
-
-
-@pytest.mark.slow  # walks the syntax tree of every module
-def test_the_project_uses_no_old_path():
-    """The warning shows only the imports that a test runs, and only the first of each path."""
-    old, known = set(table()), {*table(), *modules()}
-    found = [
-        f"{name}: {path}"
-        for name, file in modules().items()
-        for path in imported(ast.walk(ast.parse(file.read_text())), known)
-        if path in old
-    ]
-    assert found == []
 
 
 def apps_looked_up(text):

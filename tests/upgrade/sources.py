@@ -1,7 +1,6 @@
-"""A checkout's modules and the digests of its migrations, as JSON: `python -m tests.upgrade.sources modules`."""
+"""The project's modules. `python -m tests.upgrade.sources` prints the digests of the migrations as JSON."""
 
 import json
-import sys
 from hashlib import sha256
 from pathlib import Path
 
@@ -30,4 +29,4 @@ def migrations():
 
 
 if __name__ == "__main__":
-    print(json.dumps({"modules": sorted(modules()), "migrations": migrations()}[sys.argv[1]], indent=0))
+    print(json.dumps(migrations(), indent=0))

@@ -1,14 +1,11 @@
-"""Dotted paths and logger names that are stored in a database, or that a ward's settings may name."""
+"""Dotted paths and logger names that are stored in a database, or that a ward's log collector may name."""
 
 from importlib import import_module
 
-import pytest
 from django.utils.module_loading import import_string
 
 from notices import jobs
 from notices.models import Job
-
-pytestmark = pytest.mark.filterwarnings("ignore::DeprecationWarning")  # a released path may warn that it has moved
 
 TASKS = [
     *(f"notices.tasks.run_{name}" for name in ("chore", "hourly", "job", "nightly")),
@@ -25,17 +22,7 @@ JOB_KINDS = [
     *("redaction-check", "redaction-copy", "read-originals", "burn-copy", "council-packet", "entry-update"),
     "disposal",
 ]
-PATHS = [
-    "home.health.log_lines.JsonLine",
-    "home.health.middleware.WatchMiddleware",
-    "notices.auth.NoticeBackend",  # in every session
-    "organization.models.Role",
-    "organization.models.users.Role",
-    "organization.permissions.RULES",
-    "organization.scoping.DepartmentScoped",  # in migrations
-    "printing.sheets.Sheet",
-    "printing.sheets.register",
-]
+BACKENDS = ["notices.auth.NoticeBackend", "signin.ldap.backend.LdapBackend"]
 LOGGERS = {
     "notices.tasks": "notices.tasks",
     "operations.health.middleware": "home.health.middleware",
@@ -52,9 +39,8 @@ def test_a_stored_job_finds_its_work():
     assert [kind for kind in JOB_KINDS if jobs.name_of(Job(kind=kind)) == jobs.OTHER] == []
 
 
-def test_released_paths_can_be_imported():
-    for path in PATHS:
-        import_string(path)
+def test_a_stored_session_finds_its_backend():
+    assert [path for path in BACKENDS if not hasattr(import_string(path), "get_user")] == []
 
 
 def test_loggers_keep_their_released_names():

@@ -50,7 +50,7 @@ RELEASES = [
 
 
 def test_each_release_is_restored_once_on_each_engine():
-    releases = [path.name.removesuffix("-interface.json") for path in HERE.glob("*-interface.json")]
+    releases = [path.name.removesuffix("-figures.json") for path in HERE.glob("*-figures.json")]
     expected = [f"{release}-{engine}.tar.gz.age" for release in releases for engine in ("sqlite", "postgresql")]
     restored = [case.id.replace("-papers", "") for case in (*RELEASES, *backups_with_contents())]
     assert sorted(restored) == sorted(expected)

@@ -182,27 +182,3 @@ def opened(content: bytes, part: str, broken: str, budget: Budget, *, cost: int 
             yield Package(archive, len(content), budget, cost)
     except (zipfile.BadZipFile, zlib.error, EOFError, RuntimeError, OSError) as error:
         raise TableError(broken) from error
-
-
-# Released functions, which the readers no longer need.
-
-
-def check(content: bytes, part: str, broken: str, *, most: int = limits.MAX_UNPACKED) -> bool:
-    """Unpack `part`, of at most `most` bytes, and the sheets of Excel; whether these hold formulas."""
-    with opened(content, part, broken, Budget()) as package:
-        if sum(map(len, package.unpack(part))) > most:
-            raise TableError(too_large(f"展開後{most // limits.MEGABYTE:,}MB"))
-        sheets = (name for name in package.names if name.startswith("xl/worksheets/"))
-        return any(re.search(rb"<f[ >/]", b"".join(package.unpack(name))) for name in sheets)
-
-
-def has_formulas(content: bytes) -> bool:
-    """`check` for an xlsx."""
-    return check(content, "xl/workbook.xml", NO_WORKBOOK)
-
-
-def refuse_old_and_locked(content: bytes) -> None:
-    """`refuse_locked`, and TableError for an .xls."""
-    refuse_locked(content)
-    if content.startswith(OLE):
-        raise TableError("古いExcelの形式（.xls）です。「Excelブック（.xlsx）」として保存し直してください。")

@@ -15,12 +15,11 @@ from openpyxl.utils import column_index_from_string
 from openpyxl.utils.datetime import MAC_EPOCH, WINDOWS_EPOCH, from_ISO8601, to_excel
 
 from common.tables import archives, excel_drawings, excel_styles, limits, number_formats, raised, symbols
-from common.tables.assembling import first_table
 from common.tables.budget import Budget
 from common.tables.controls import with_controls
 from common.tables.excel_layout import COLUMN, MAIN, MERGE, ROW, WORKBOOK, SheetLayout, Workbook
 from common.tables.guards import unguard
-from common.tables.shapes import Table, TableError
+from common.tables.shapes import TableError
 from common.tables.sheets import NOTHING, Aside, AsideKind, Book, SheetBuilder, SheetRow
 from common.tables.values import moment_text, number_text
 
@@ -49,22 +48,16 @@ class _Rich(NamedTuple):
     unread: str = ""  # as `raised.rendered`
 
 
-def read(name: str | bytes = "", content: bytes | None = None, budget: Budget | None = None) -> Book | Table:
-    """The Book of `read(name, content)`; `read(content)`, as released first, gives the first visible sheet's Table.
-
-    TableError when it is no .xlsx, or too large.
-    """
-    if isinstance(name, bytes):
-        return read(content=name, budget=budget)
+def read(name: str, content: bytes, budget: Budget | None = None) -> Book:
+    """TableError when it is no .xlsx, or too large."""
     budget = budget or Budget()
     try:
-        with archives.opened(content or b"", WORKBOOK, archives.NO_WORKBOOK, budget) as package:
-            book = _Reader(package, budget).read(name)
+        with archives.opened(content, WORKBOOK, archives.NO_WORKBOOK, budget) as package:
+            return _Reader(package, budget).read(name)
     except TableError:
         raise
     except _UNREADABLE as error:
         raise TableError(_BROKEN) from error
-    return book if name else first_table(book)
 
 
 class _Reader:

@@ -70,14 +70,3 @@ class SheetLayout:
         left, top, right, bottom = range_boundaries(element.attrib["ref"])
         if left and top and right and bottom:
             self.merges.append(Merge(top, left - 1, bottom, right - 1))
-
-
-def read(content: bytes) -> dict[str, SheetLayout]:
-    """The layouts without the cells, by the sheet's name."""
-    budget, found = Budget(), {}
-    with archives.opened(content, WORKBOOK, archives.NO_WORKBOOK, budget) as package:
-        for sheet in Workbook(package).sheets:
-            layout = found[sheet.name] = SheetLayout()
-            for element in package.elements(sheet.part, ROW, MERGE):
-                layout.note(element, budget)
-    return found

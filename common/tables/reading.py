@@ -7,8 +7,6 @@ from collections.abc import Iterable, Iterator
 from importlib import import_module
 from pathlib import PurePath
 
-from django.core.files.uploadedfile import UploadedFile
-
 from common.file_formats import ARCHIVE, format_name
 from common.tables import archives, limits, markup
 from common.tables.assembling import first_table
@@ -33,12 +31,6 @@ _DELIMITERS = ",\t;"
 _OLD_EXCEL = (archives.OLE, b"\x09\x08", b"\x09\x04", b"\x09\x02", b"\x09\x00\x04\x00")  # or its bare records
 _MARKUP = re.compile(r"\s*<(?:[!?]|html|head|meta|body|table|style|div|h\d|p\b|workbook)", re.IGNORECASE)
 _FIRST_LINES = 30  # among which the header stands
-
-
-def read_upload(upload: UploadedFile) -> Table:
-    """`read_table` for an uploaded file, refused by its size before it is read into memory."""
-    limits.check_size(upload.size or 0)
-    return read_table(upload.name or "", upload.read())
 
 
 def read_table(filename: str, content: bytes) -> Table:

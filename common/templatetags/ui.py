@@ -194,9 +194,3 @@ def moment_text(when: datetime) -> str:
     """`{{ entry.when|moment_text }}`: R3.12.14 11:03 in the ward's time zone, for dense columns."""
     local = timezone.localtime(when)
     return f"{wareki.format_date(local.date(), 'short')} {local.hour}:{local.minute:02}"
-
-
-@register.simple_tag
-def change_cells(before: str, after: str) -> SafeString:
-    """Released. Pages use `marked_cells`, which marks only the words that differ."""
-    return format_html('<td><del>{}</del></td><td><span class="chg">{}</span></td>', before, after)

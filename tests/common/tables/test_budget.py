@@ -7,11 +7,10 @@ from pathlib import Path
 
 import pytest
 
-from common.tables import archives, excel, excel_layout, limits
+from common.tables import limits
 from common.tables.budget import Budget, OverBudget
 from common.tables.reading import is_short, read_book, read_table
 from common.tables.shapes import TableError
-from common.tables.sheets import Merge
 from tests.common.tables.books import MAIN, docx, docx_row, ods, ods_row, repacked, xls, xlsx, xlsx_row
 
 HEAD = xlsx_row(1, "番号")
@@ -137,14 +136,3 @@ def test_files_are_short_by_what_they_hold_together():
     assert is_short([some])
     assert not is_short([some, some])
     assert is_short([("a.ods", ods(ods_row("1", times=65_535)))])  # its refusal needs no job
-
-
-def test_the_released_ways_to_read_a_workbook_still_work():
-    content = xlsx(HEAD + '<row hidden="1"><c><f>1</f><v>1</v></c></row>', '<mergeCell ref="A3:B3"/>')
-    assert excel.read(content) == excel.read(content=content) == read_table("a.xlsx", content)
-    assert excel.read("a.xlsx", content) == read_book("a.xlsx", content)
-    (layout,) = excel_layout.read(content).values()
-    assert (layout.merges, layout.hidden_rows) == ([Merge(3, 0, 3, 1)], {2})
-    assert (archives.has_formulas(content), archives.has_formulas(xlsx(HEAD))) == (True, False)
-    with pytest.raises(TableError, match="古いExcel"):
-        archives.refuse_old_and_locked(archives.OLE)

@@ -5,7 +5,6 @@ from typing import Any
 from django.http import HttpRequest
 from django.urls import reverse
 
-from common.released import as_released
 from common.tables.decoding import LABELS
 from common.tables.writing import csv_bytes
 from exchange import registers, services
@@ -95,7 +94,5 @@ def look_of(run: ImportRun) -> tuple[str, str, str]:
 def errors_csv(run: ImportRun) -> bytes:
     """誤りの一覧: a line for each wrong cell, as Excel opens it."""
     wrong = ImportRow.objects.filter(run=run, outcome=Outcome.WRONG).order_by("line")
-    lines = [
-        [row.place or str(row.line), *cell, as_released(message)] for row in wrong for *cell, message in row.faults
-    ]
+    lines = [[row.place or str(row.line), *fault] for row in wrong for fault in row.faults]
     return csv_bytes(ERROR_COLUMNS, lines, "utf-8-sig").content

@@ -6,8 +6,6 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from typing import Any
 
-from common.released import as_released
-
 _PARTICULARS = re.compile(r"「[^」]*」|\d+")
 
 
@@ -47,7 +45,7 @@ class Question:
 
     def as_json(self, row: int) -> dict[str, Any]:
         """An item of a command's `questions`, which `notes` repeats; row 0 is the whole file."""
-        return {"row": row, "column": self.column, "message": as_released(self.message)}
+        return {"row": row, "column": self.column, "message": self.message}
 
 
 def wording(message: str) -> str:

@@ -14,7 +14,6 @@ from django.db import connection, models
 from django.db.models import Exists, Max, OuterRef
 
 from common.batches import batched
-from common.released import as_released, as_shown
 from history import adoptions, signing, triggers
 from history.anchors import Anchor
 from history.chain import content_of, contents_of, digest_of, tables
@@ -23,19 +22,32 @@ from history.snapshots import snapshot
 
 _BATCH = 2000
 
-# A fault is stored, compared and given as JSON in its released words.
+# Stored checks hold these words and are compared by them, so they never change.
 CHANGED = "履歴の行が書き換えられています"
 DELETED = "履歴の行が削除されています"
-INSERTED = as_released("このシステムが記録していない履歴の行です")
-BROKEN = as_released("履歴の署名が書き換えられているか、このシステムの鍵で署名されていません")
-MISPLACED = as_released("履歴の署名の順序が変わっているか、直前の署名が失われています")
-MISSING = as_released("履歴の署名がありません")
-CUT = as_released("履歴の末尾が削除されているか、検証用ハッシュ値の保管後に再作成されています")
-SPOILT = as_released("保管した検証用ハッシュ値が書き換えられているか、このシステムの鍵で署名されていません")
-OPEN = as_released("変更と削除を拒否するトリガーがありません")
-DIFFERS = as_released("台帳の行が、最新の履歴と一致しません")
+INSERTED = "アプリケーションが書いていない履歴の行です"  # released
+BROKEN = "鎖の環が書き換えられているか、このシステムの鍵で署名されていません"  # released
+MISPLACED = "鎖の環の順番が変わったか、前の環がなくなっています"  # released
+MISSING = "鎖の環がありません"  # released
+CUT = "鎖の末尾が切られているか、錨のあとで作りなおされています"  # released
+SPOILT = "保管した錨が書き換えられているか、このシステムの鍵で署名されていません"  # released
+OPEN = "変更と削除を断るトリガーがありません"  # released
+DIFFERS = "台帳の行が、最後の履歴とちがいます"  # released
 UNKNOWN = "履歴のない台帳の行です"
-GONE = as_released("履歴にある台帳の行が存在しません")
+GONE = "台帳の行が、履歴に反してありません"  # released
+
+# What pages and reports say instead.
+_SHOWN = {
+    INSERTED: "このシステムが記録していない履歴の行です",
+    BROKEN: "履歴の署名が書き換えられているか、このシステムの鍵で署名されていません",
+    MISPLACED: "履歴の署名の順序が変わっているか、直前の署名が失われています",
+    MISSING: "履歴の署名がありません",
+    CUT: "履歴の末尾が削除されているか、検証用ハッシュ値の保管後に再作成されています",
+    SPOILT: "保管した検証用ハッシュ値が書き換えられているか、このシステムの鍵で署名されていません",
+    OPEN: "変更と削除を拒否するトリガーがありません",
+    DIFFERS: "台帳の行が、最新の履歴と一致しません",
+    GONE: "履歴にある台帳の行が存在しません",
+}
 
 
 @dataclass(frozen=True)
@@ -49,7 +61,7 @@ class Fault:
     @property
     def message(self) -> str:
         """`what` for a reader."""
-        return as_shown(self.what)
+        return _SHOWN.get(self.what, self.what)
 
 
 def verify(

@@ -145,7 +145,7 @@ def test_a_control_character_is_told_at_its_cell_whatever_the_file(section, file
             assert (code, answer["new"], answer["wrong"]) == (1, 1, 1)
             (error,) = answer["errors"]
             assert (error["row"], error["column"]) == (3, "業務の名称")
-            words = f"使えない文字（制御文字 U+{ord(character):04X}）がふくまれています"
+            words = f"使えない文字（制御文字 U+{ord(character):04X}）が含まれています"
             assert error["message"] == f"{words}（「指導に■関する業務」の■のところ）。"
             assert not Activity.objects.exists()
 

@@ -55,7 +55,7 @@ def test_in_a_renumbered_table_another_text_is_no_correction_unless_it_names_its
     assert (code, figures(answer)["wrong"], facts()) == (1, 1, before)
     (error,) = answer["errors"]
     assert (error["row"], error["column"]) == (12, "番号")
-    assert f"11番だった事故（管理番号{before[10][0]}）を直す行か" in error["message"]
+    assert f"11番だった事故（管理番号{before[10][0]}）を修正する行か" in error["message"]
     unnumbered = table.replace("\n11\t", "\n\t")
     (twin,) = run(unnumbered, "--dry-run")[0]["errors"]
     assert "「医療費支払通知書」を紛失" in twin["message"]
@@ -131,7 +131,5 @@ def test_a_figure_that_leaves_an_answer_to_the_law_does_not_correct_a_closed_cas
     row = ("", "誤送付", "【6年5月】 通知を送付（5,000名分）", "確認不足", "学務課")
     answer, code = run([row])
     assert (code, answer["wrong"]) == (1, 1)
-    assert (
-        "規則第43条第4号は「あたらない」と判断されていますが、本人の数は5,000名分です" in answer["errors"][0]["message"]
-    )
+    assert "規則第43条第4号は「非該当」と判定されていますが、本人の数は5,000名分です" in answer["errors"][0]["message"]
     assert figures(run([(*row[:2], row[2].replace("5,000", "99"), *row[3:])])[0])["changed"] == 1

@@ -45,7 +45,9 @@ def test_a_list_with_columns_of_its_own_comes_in_once_and_goes_out_and_in_again(
         ("【不明】 台帳を紛失（2冊）", "旧課"),
     ]
     notes = "".join(note["message"] for note in answer["notes"])
-    assert all(words in notes for words in ("発覚した令和3年度", "「件数不明」とします", "どの年度の表にも載りません"))
+    assert all(
+        words in notes for words in ("発覚した令和3年度", "「件数不明」とします", "どの年度の一覧にも載りません")
+    )
     assert Incident.objects.in_fiscal_year(2021).get().noticed_on.text == "R4.2.1"
     assert figures(run(table(ROWS))[0])["same"] == 4
     exported = [
@@ -108,7 +110,7 @@ def test_a_row_that_shares_only_its_number_is_new_and_is_found_by_it_later(run):
     assert [told for told, _ in stored()][:2] == [FIRST[2], corrected[2]]
     unsure = ("1", "紛失", "【3年5月】 名簿の所在が分からない（1件）", "管理不足", "学務課")
     (error,) = run([unsure])[0]["errors"]
-    assert (error["column"], "を直す行か、別の事故の行か" in error["message"]) == ("番号", True)
+    assert (error["column"], "を修正する行か、別の事故の行か" in error["message"]) == ("番号", True)
 
 
 def test_another_width_or_line_break_changes_nothing_and_equal_rows_stay_two(run):

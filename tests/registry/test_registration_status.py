@@ -136,7 +136,7 @@ def test_says_how_many_hold_information_on_the_dead_once_the_law_parts_them():
     for year, said in [(2021, False), (2022, False), (2023, True)]:
         with rolled_back(year):
             notes = registration_status_notes(year)
-            assert ("死者に関する情報をふくむ業務 1件" in notes) is said
+            assert ("死者に関する情報を含む業務 1件" in notes) is said
 
 
 def registration_status_notes(year):

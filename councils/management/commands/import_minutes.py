@@ -11,7 +11,6 @@ from django.core.management.base import CommandError
 from django.db import transaction
 
 from common.commands import ProjectCommand
-from common.released import as_released
 from councils.keeping import MINUTES
 from councils.minutes.importing import Plan, plan_of
 from councils.minutes.importing.review import values_of
@@ -130,13 +129,11 @@ def _report(plan: Plan, refusals: list[str], options: dict[str, Any]) -> dict[st
         "papers": len(text.papers),
         "utterances": len(text.said) - summaries,
         "summaries": summaries,
-        "doubts": [
-            {"line": one.line, "words": one.words, "question": as_released(one.question)} for one in plan.doubts
-        ],
+        "doubts": [{"line": one.line, "words": one.words, "question": one.question} for one in plan.doubts],
         "questions": [*map(_item, plan.questions()), *unknown],
         "notes": [*map(_item, plan.doubts), *unknown],
         "errors": [*map(_item, plan.questions(Weight.OPEN if options["strict"] else Weight.RISKY)), *unknown],
-        "refusals": [as_released(refusal) for refusal in refusals],
+        "refusals": refusals,
         "lines": [{"row": line.number, "role": line.role.value} for line in text.lines],
         "read": [{"row": row, "values": values} for row, values in read],
     }

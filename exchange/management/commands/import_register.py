@@ -12,7 +12,6 @@ from django.core.management.base import CommandError
 from django.utils import timezone
 
 from common.commands import ProjectCommand
-from common.released import as_released
 from common.tables import limits
 from common.tables.shapes import TableError
 from common.text import name_key, row_number
@@ -238,7 +237,7 @@ def _answer(
     if is_strict:
         _refuse_all(checked, columns)
     remarks = [
-        {**_row(draft.line), "column": remark.column, "message": as_released(remark.message)}
+        {**_row(draft.line), "column": remark.column, "message": remark.message}
         | {name: value.place.number if isinstance(value, Line) else value for name, value in remark.facts.items()}
         for draft in checked.drafts
         for remark in draft.remarks
@@ -260,7 +259,7 @@ def _answer(
         "rows": len(checked.drafts),
         **{outcome.value: checked.count(outcome) for outcome in Outcome},
         "errors": [
-            {**_row(draft.line), "column": fault.column, "value": fault.value, "message": as_released(fault.message)}
+            {**_row(draft.line), "column": fault.column, "value": fault.value, "message": fault.message}
             for draft in checked.drafts
             for fault in draft.faults
         ]

@@ -11,7 +11,6 @@ from django.core.management.base import CommandError
 
 from common import scratch
 from common.commands import ProjectCommand
-from common.released import as_released
 from files import checks
 from files.errors import FileRefused
 from files.redaction import examine
@@ -115,5 +114,5 @@ def _data(found: Finding) -> dict[str, Any]:
         "page": found.page,
         "box": place,
         "place": found.place,
-        "what": as_released(found.what),
+        "what": found.what,
     }

@@ -40,14 +40,9 @@ class Command(ProjectCommand):
             "total": _figures(status.total),
         }
         if notes := statistics.notes(status):
-            data["notes"] = [_as_released(note) for note in notes]
+            data["notes"] = notes
         self.stdout.write(json.dumps(data, ensure_ascii=False, indent=2))
 
 
 def _figures(figures: Figures) -> dict[str, int]:
     return {name: getattr(figures, name) for name in COLUMNS}
-
-
-def _as_released(note: str) -> str:
-    """Programs may compare a JSON value, so it keeps its first spelling."""
-    return note.replace("を含む業務", "をふくむ業務").replace("件が含まれます", "件が入っています")  # released

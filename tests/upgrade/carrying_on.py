@@ -12,19 +12,19 @@ from tests.upgrade import kept_pdfs, printed
 
 def rule_on_the_appeal():
     """The office reads the request's page, and enters the 答申 and the 裁決."""
-    from django.test import Client
     from django.urls import reverse
     from django.utils.html import strip_tags
 
     from disclosures.models import Appeal
     from organization.models import Assignment, Role
+    from tests.client import Client
 
     appeal = Appeal.objects.latest("pk")
     client = Client()
     client.force_login(Assignment.objects.filter(role=Role.OFFICE).earliest("pk").user)
     page = client.get(appeal.case.get_absolute_url(), {"tab": "course"})
     steps = {
-        "report_appeal": {"reported_on": "R6.10.1"},
+        "report_appeal": {"reported_on": "R6.10.1", "conclusion": "rejected"},
         "rule_appeal": {"ruled_on": "R6.10.15", "ruling": "rejected", "reason": "答申のとおり。（見本）"},
     }
     answers = [client.post(reverse(name, args=[appeal.case_id, appeal.pk]), data) for name, data in steps.items()]

@@ -16,7 +16,7 @@ import pytest
 from django.apps import apps
 from django.core import mail
 from django.db import transaction
-from django.test import Client, override_settings
+from django.test import override_settings
 from django.urls import reverse
 from django.utils import timezone
 from django_tasks import TaskContext
@@ -116,7 +116,7 @@ def packet_files(rows):
 def public_sheet(rows):
     """Reads the status, and whether a visitor downloads the file that was uploaded."""
     assessment = rows.get()
-    response = Client().get(reverse("public_assessment_file", args=[assessment.sheets.get().pk, "xlsx"]))
+    response = visitor().get(reverse("public_assessment_file", args=[assessment.sheets.get().pk, "xlsx"]))
     return [assessment.status, response.getvalue() == (OUTSIDE / "assessment-hidden-sheet.xlsx").read_bytes()]
 
 
@@ -154,7 +154,7 @@ def gate_decision(rows):
 def public_workbook(rows):
     """Reads whether a visitor downloads the bytes that were stored."""
     sheet = rows.get().sheets.get()
-    response = Client().get(reverse("public_assessment_file", args=[sheet.pk, "xlsx"]))
+    response = visitor().get(reverse("public_assessment_file", args=[sheet.pk, "xlsx"]))
     return sha256(response.getvalue()).hexdigest() == sheet.file.digest
 
 
@@ -181,25 +181,29 @@ def reason_of_return(rows):
     return [proposal.status, COMMENT in reason, ANSWERED_COMMENT in reason]
 
 
-def saved_input(rows):
-    """Opens the editor's address as the clerk, sends the form that holds the input, and reads the 記録票's purpose."""
+def unsaved_texts(url):
+    """Return which of the unsaved texts the page shows to the clerk who typed them, and which to the head."""
+    pages = [signed_in(username)[0].get(url, follow=True).text for username in DEPARTMENT]
+    return [[text for text in (UNSAVED, RETYPED) if text in page] for page in pages]
+
+
+def unsaved_on_record(rows):
+    """Reads what the sheet shows of an editor that is gone, and the purpose that is stored."""
     from records.sheets.kinds import kind_of
 
     (record,) = rows.get().records()
-    client, _ = signed_in(DEPARTMENT[0])
-    response = client.get(reverse("edit_record", args=[kind_of(record), record.pk]), follow=True)
-    for form in html.fromstring(response.text).xpath("//form[.//textarea[contains(., $text)]]", text=UNSAVED):
-        client.post(urljoin(response.request["PATH_INFO"], form.action), values_of(form, {}))
-    return rows.get().records()[0].purpose
+    return [*unsaved_texts(reverse("open_sheet", args=[kind_of(record), record.pk])), record.purpose]
 
 
-def offered_input(rows):
-    """Reads whether the script of the editor's address is offered the input, and the purpose that is stored."""
+def unsaved_on_entry(rows):
+    """Reads the same of a 業務 or a file."""
     draft = rows.get()
-    client, _ = signed_in(DEPARTMENT[0])
-    address = reverse("edit_personal_file" if hasattr(draft, "file") else "edit_activity", args=[draft.pk])
-    kept = client.get(reverse("form_buffer"), {"form": f"{address}#0"}).json()["kept"]
-    return [[UNSAVED in one["typed"] for one in kept], draft.purpose]
+    route = "submit_personal_file" if hasattr(draft, "file") else "submit_activity"
+    return [*unsaved_texts(reverse(route, args=[draft.pk])), draft.purpose]
+
+
+def unsaved_in_paper(rows):
+    return unsaved_texts(reverse("edit_paper", args=[rows.get().pk]))
 
 
 def contacts(rows):
@@ -237,8 +241,8 @@ def approved_paper(statement):
 
 def public_page(incident):
     """Reads the entry on the incident's public page, with its release, and the same as JSON."""
-    page = Client().get(reverse("public_entry", args=["incidents", incident.token]))
-    data = Client().get(reverse("public_entry_json", args=["incidents", incident.token]))
+    page = visitor().get(reverse("public_entry", args=["incidents", incident.token]))
+    data = visitor().get(reverse("public_entry_json", args=["incidents", incident.token]))
     return {"page": words(html.fromstring(page.text).find(".//article")), "json": data.json()}
 
 
@@ -261,11 +265,6 @@ def pair(rows):
 
 def posting(rows):
     return list(apps.get_model("incidents.ReleasePosting").objects.filter(statement__in=rows).values_list("is_removed"))
-
-
-def unsaved_in_editor(rows):
-    client, _ = signed_in(DEPARTMENT[0])
-    return UNSAVED in client.get(reverse("edit_paper", args=[rows.get().pk])).text
 
 
 # What the release itself read of a case is recorded, and must be read again before and after the case's end.
@@ -291,6 +290,7 @@ COMMENT = "対象者を具体的に書いてください。（見本）"
 ANSWERED_COMMENT = "電話番号は必要ですか。（見本）"
 REPLY = "連絡に使うため必要です。（見本）"
 SAVED = "保存済みの目的（見本）"
+SAVED_LINKAGE = "預金調査をオンラインで照会する。"
 UNSAVED = "入力の途中の目的（見本）"
 RETYPED = "書き直している途中の目的（見本）"
 MAIL_ADDRESS = "mihon@example.com"
@@ -334,11 +334,11 @@ WAITING = {
     "returned_record": ("records.Proposal", talk, TALK),
     "returned_activity": ("registry.ActivityVersion", talk, TALK),
     "accepted_after_return": ("records.Proposal", reason_of_return, ["notified", True, True]),
-    "unsaved_record": ("records.Proposal", saved_input, UNSAVED),
-    "retyped_record": ("records.Proposal", saved_input, UNSAVED),
-    "unsaved_paper": ("records.Paper", unsaved_in_editor, True),
-    "unsaved_activity": ("registry.ActivityVersion", offered_input, [[True], SAVED]),
-    "unsaved_file": ("file_register.PersonalFileVersion", offered_input, [[True], SAVED]),
+    "unsaved_record": ("records.Proposal", unsaved_on_record, [[UNSAVED], [], SAVED_LINKAGE]),
+    "retyped_record": ("records.Proposal", unsaved_on_record, [[UNSAVED, RETYPED], [], SAVED_LINKAGE]),
+    "unsaved_paper": ("records.Paper", unsaved_in_paper, [[UNSAVED], []]),
+    "unsaved_activity": ("registry.ActivityVersion", unsaved_on_entry, [[UNSAVED], [], SAVED]),
+    "unsaved_file": ("file_register.PersonalFileVersion", unsaved_on_entry, [[UNSAVED], [], SAVED]),
     "contract_with_linkage": (
         "records.Proposal",
         pair,
@@ -432,7 +432,7 @@ def visit(client, url, has_ended, log):
             continue
         form = page.get_element_by_id(button.get("form")) if button.get("form") else next(button.iterancestors("form"))
         url = urljoin(url, button.get("formaction") or form.action or url)
-        response = client.post(url, values_of(form, button))
+        response = client.post_as_given(url, values_of(form, button))
     raise Stranded("\n".join(log))
 
 
@@ -456,8 +456,14 @@ def page_of(row, user):
     return reverse("view_activity", args=[row.activity_id])
 
 
+def visitor():
+    from tests.client import Client  # it needs the models, and `restoring` imports this module before Django is set up
+
+    return Client()
+
+
 def signed_in(username):
-    client, user = Client(), apps.get_model("organization.User").objects.get(username=username)
+    client, user = visitor(), apps.get_model("organization.User").objects.get(username=username)
     client.force_login(user)
     return client, user
 

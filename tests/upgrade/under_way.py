@@ -3,9 +3,7 @@
 import json
 import re
 import uuid
-from collections import Counter
 from datetime import date, time, timedelta
-from functools import partial
 from io import BytesIO
 
 from django.db import transaction
@@ -85,8 +83,7 @@ from tests.assessments import factories as assessments
 from tests.councils.factories import meeting_of
 from tests.disclosures import letters, steps
 from tests.disclosures.factories import received
-from tests.editors import record_values
-from tests.file_register.factories import changed_file, file_draft, registered_file
+from tests.file_register.factories import changed_file, registered_file
 from tests.incidents.factories import answered, edited, known, sent
 from tests.organization.one_officer import choose_one_officer
 from tests.records import factories as records
@@ -94,7 +91,7 @@ from tests.records.factories import LINKAGE_VALUES
 from tests.registry.factories import VALUES
 from tests.registry.test_plans import plan_of
 from tests.upgrade import finishing
-from tests.upgrade.finishing import ANSWERED_COMMENT, COMMENT, DAYS_AHEAD, OUTSIDE, REPLY, RETYPED, SAVED, UNSAVED
+from tests.upgrade.finishing import ANSWERED_COMMENT, COMMENT, DAYS_AHEAD, OUTSIDE, REPLY, UNSAVED
 from web.tasks import reminders
 
 TODAY = timezone.localdate()
@@ -514,87 +511,17 @@ def returned_activity():
     return version
 
 
-def editor_form(client, address, box="purpose"):
-    (form,) = html.fromstring(client.get(address).text).xpath("//form[.//*[@name=$box]]", box=box)
-    return form
-
-
-def buffered_boxes(form, text):
-    """Return every box of the form as static/js/buffer.js sends it, with `text` as the purpose."""
-    counts = Counter()
-    boxes = []
-    for field in form.xpath(".//*[self::input or self::select or self::textarea][@name][not(@type='hidden')]"):
-        name = f"{field.name}="
-        if field.tag == "select":
-            chosen = field.xpath(".//option[@selected]/@value")
-            value = chosen if chosen or field.multiple else field.value_options[:1]
-        elif field.get("type") in ("checkbox", "radio"):
-            name += field.get("value", "on")
-            value = field.checked
-        else:
-            value = text if field.name == "purpose" else (field.value or "").removeprefix("\n")
-        counts[name] += 1
-        wrapping = "".join(finishing.words(label) for label in field.iterancestors("label"))
-        label = re.sub("必須|任意", "", field.get("aria-label") or finishing.label_of(field) or wrapping, count=1)
-        boxes.append({"key": f"{name}#{counts[name]}", "label": label.strip(), "value": value})
-    return boxes
-
-
-def type_into(address, opening, text=UNSAVED):
-    """These editors open only for somebody who has a buffer, so an empty one comes first."""
-    client, _ = finishing.signed_in("shuno-tanto")
-    buffer = reverse("form_buffer", query={"form": f"{address}#0"})
-    assert client.post(buffer, {"buffered_as": opening, "typed": "{}"}).status_code == 204
-    form = editor_form(client, address)
-    hidden = form.xpath(".//input[@type='hidden']")
-    base = [[field.name, field.value or ""] for field in hidden if not field.name.endswith("token")]
-    as_json = partial(json.dumps, ensure_ascii=False, separators=(",", ":"))
-    typed = as_json({"base": as_json(base), "fields": buffered_boxes(form, text)})
-    assert client.post(buffer, {"buffered_as": opening, "typed": typed}).status_code == 204
-    client.logout()
-
-
-def unsaved_record(partner_name="見本信用組合"):
-    """The autosave has been sent the whole form."""
-    proposal = drafted_linkage(partner_name)
-    record = records.the_record(proposal)
-    client, _ = finishing.signed_in("shuno-tanto")
-    typed = record_values(record) | {"purpose": UNSAVED}
-    assert client.post(reverse("autosave_record", args=[LINKAGE, record.pk]), typed).status_code == 200
-    client.logout()
-    return proposal
-
-
-def retyped_record():
-    """The page that shows an autosaved text keeps what is typed over it in a buffer of the form."""
-    proposal = unsaved_record("見本信託銀行")
-    type_into(reverse("edit_record", args=[LINKAGE, records.the_record(proposal).pk]), "3", RETYPED)
-    return proposal
-
-
 def unsaved_paper():
     proposal = drafted_linkage("見本ネット銀行")
     layout = SheetLayout.objects.as_of(TODAY).get(code="paper-linkage")
     paper = create_paper(proposal, layout=layout, token=uuid.uuid4(), actor=user("shuno-tanto"))
     client, _ = finishing.signed_in("shuno-tanto")
-    form = editor_form(client, reverse("edit_paper", args=[paper.pk]), "text_outline")
+    page = html.fromstring(client.get(reverse("edit_paper", args=[paper.pk])).text)
+    (form,) = page.xpath("//form[@data-autosave-url]")
     typed = dict(form.form_values()) | {"text_outline": UNSAVED}
-    typed.pop("page_token", None)  # as static/js/autosave.js does
     assert client.post(form.get("data-autosave-url"), typed).status_code == 200
     client.logout()
     return paper
-
-
-def unsaved_activity():
-    draft = drafted_activity("納付の委託に関する業務（見本）", purpose=SAVED)
-    type_into(reverse("edit_activity", args=[draft.pk]), "1")
-    return draft
-
-
-def unsaved_file():
-    draft = file_draft(department(), name="納付の委託先ファイル（見本）", purpose=SAVED)
-    type_into(reverse("edit_personal_file", args=[draft.pk]), "2")
-    return draft
 
 
 def contract_with_linkage():
@@ -797,11 +724,7 @@ CASES = {
     "returned_record": returned_record,
     "returned_activity": returned_activity,
     "accepted_after_return": accepted_after_return,
-    "unsaved_record": unsaved_record,
-    "retyped_record": retyped_record,
     "unsaved_paper": unsaved_paper,
-    "unsaved_activity": unsaved_activity,
-    "unsaved_file": unsaved_file,
     "contract_with_linkage": contract_with_linkage,
     "paused_interview": lambda: interview_halfway("収納の照会の電算結合（見本）"),
     "incident_with_apology": incident_with_apology,

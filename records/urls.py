@@ -11,10 +11,9 @@ from records.papers.views import clauses, paper_parts, papers, supplements
 from records.planning.views import registrations
 from records.proposals.views import criteria, filing, late_reasons, lists, proposals, reviews, steps
 from records.register.views import endings, flows, record_ends, records, reversals
-from records.review.views import checks, comments, inquiries
+from records.review.views import checks, inquiries
 from records.sheets.converters import RecordKindConverter
 from records.sheets.kinds import KINDS, RecordKind
-from records.sheets.views import editor
 from records.sheets.views.data_categories import ConfirmDataCategoriesView
 from records.surveys.views import survey_sheets, surveys
 from web.editing import ServiceFormView
@@ -64,7 +63,6 @@ urlpatterns = [
         path("proposals/<int:pk>/checks/", checks.proposal_checks, name="proposal_checks"),
         path("proposals/<int:pk>/checks/<slug:rule>/answer/", checks.answer_check, name="answer_check"),
         path("proposals/<int:pk>/checks/<slug:rule>/take-back/", checks.take_back_answer, name="take_back_answer"),
-        path("proposals/<int:pk>/comments/", comments.CommentOnProposalView.as_view(), name="comment_on_proposal"),
         path("proposals/<int:pk>/copy/", proposals.CopyProposalView.as_view(), name="copy_proposal"),
         path("proposals/<int:pk>/edit/", proposals.EditProposalView.as_view(), name="edit_proposal"),
         path("proposals/<int:pk>/number/", filing.NumberProposalView.as_view(), name="number_proposal"),
@@ -80,16 +78,14 @@ urlpatterns = [
         path("proposals/<int:pk>/comments/reply/", cells.ReplyView.as_view(), name="answer_comments"),
         path("records/<kind:kind>/<int:pk>/draft/", cells.open_sheet, name="open_sheet"),
         path("records/<kind:kind>/<int:pk>/cell/", cells.answer_cell, name="answer_cell"),
-        path("records/<kind:kind>/<int:pk>/edit/", editor.edit_record, name="edit_record"),
-        path("records/<kind:kind>/<int:pk>/autosave/", editor.autosave_record, name="autosave_record"),
-        path("records/<kind:kind>/<int:pk>/discard/", editor.discard_buffer, name="discard_buffer"),
+        path("records/<kind:kind>/<int:pk>/discard/", cells.discard_buffer, name="discard_buffer"),
         path("records/<kind:kind>/<int:pk>/clauses/", clauses.AttachClausesView.as_view(), name="attach_clauses"),
         path(
             "records/<kind:kind>/<int:pk>/clauses/remove/", clauses.RemoveClausesView.as_view(), name="remove_clauses"
         ),
         path("records/<kind:kind>/<int:pk>/sheet.pdf", records.print_record, name="print_record"),
         path("records/<kind:kind>/print/", lists.RecordListView.as_view(), name="print_records"),
-        path("records/<kind:kind>/<int:pk>/remove/", editor.remove_record, name="remove_record"),
+        path("records/<kind:kind>/<int:pk>/remove/", cells.remove_record, name="remove_record"),
         path("records/<kind:kind>/<int:pk>/revise/", changes.ReviseRecordView.as_view(), name="revise_record"),
         path("records/<kind:kind>/<int:pk>/ending/", endings.AnswerEndingView.as_view(), name="answer_ending"),
         path("records/<kind:kind>/<int:pk>/correct/", records.CorrectRecordView.as_view(), name="correct_record"),
@@ -149,7 +145,6 @@ urlpatterns = [
         path("proposals/<int:pk>/request_approval/", reviews.RequestApprovalView.as_view(), name="request_approval"),
         path("proposals/<int:pk>/submit/", reviews.SubmitProposalView.as_view(), name="submit_proposal"),
         path("proposals/<int:pk>/approve/", reviews.ApproveProposalView.as_view(), name="approve_proposal"),
-        path("proposals/<int:pk>/send_back/", reviews.SendBackProposalView.as_view(), name="send_back_proposal"),
         path("proposals/<int:pk>/return/", reviews.ReturnProposalView.as_view(), name="return_proposal"),
         path("proposals/<int:pk>/accept/", reviews.AcceptProposalView.as_view(), name="accept_proposal"),
         path("proposals/<int:pk>/review/", reviews.review_proposal, name="review_proposal"),

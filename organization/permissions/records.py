@@ -104,7 +104,6 @@ RECORDS = {
     "export_filing_word": Rule("起案文のWord出力", _SEE_PROPOSAL, only=READS),
     "add_record": Rule("記録票の追加", {**_WRITE, Role.SYSTEM: ward(DRAFT)}, reverse="remove_record"),
     "remove_record": Rule("記録票の削除", _WRITE, reverse="undo_record_removal"),
-    "autosave_record": Rule("下書きの自動保存", _WRITE, only=EDITS),
     "discard_buffer": Rule("一時保存の破棄", _WRITE, only=EDITS),
     "edit_record": Rule("記録票の編集", {**_WRITE, Role.SYSTEM: ward(DRAFT)}, only=EDITS),
     "attach_clauses": Rule("特記事項の添付", _WRITE, only=EDITS),

@@ -31,7 +31,7 @@ SHOWN: dict[str, tuple[str, ...]] = {
     "publish_file_entry": ("file_register.PersonalFileVersion.file", "file_register.FileCount.file"),
     **dict.fromkeys(["publish_migrated_files", "update_entries", "approve_plan_change", "accept_plan_change"], ()),
     **dict.fromkeys(["request_approval", "submit_proposal", "approve_proposal", "accept_proposal"], _REVIEW),
-    **dict.fromkeys(["send_back_proposal", "return_proposal"], _REVIEW),
+    "return_proposal": _REVIEW,
     **dict.fromkeys(["decide_proposal", "reject_proposal", "report_proposal", "fulfil_conditions"], _PROPOSAL),
     **dict.fromkeys(["withdraw_proposal", "reopen_proposal", "undo_withdrawal"], _PROPOSAL),
     **dict.fromkeys(["undo_acceptance", "undo_decision", "undo_fulfilment"], _PROPOSAL),

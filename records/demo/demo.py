@@ -214,9 +214,8 @@ def load_partners(data: Mapping[str, Any], token: Callable[[str, Mapping[str, An
 
 def _fill(records: list[RecordVersion], kind: RecordKind, values: Mapping[str, Any], blanks: Mapping[str, str]) -> None:
     """Several sheets of a file differ only in their business (収納課: three sheets, one text)."""
-    first = records[0]
-    drafting.edit_record(first, values=dict(values), lock=first.lock, actor=SYSTEM, same_for_all=True)
     for record in records:
+        drafting.edit_record(record, values=dict(values), lock=record.lock, actor=SYSTEM)
         if blanks:
             templates.keep_templates(record, templates=blanks, actor=SYSTEM)
 

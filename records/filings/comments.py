@@ -8,12 +8,12 @@ from django.urls import reverse
 from records.filings.links import part_url, question_url
 from records.filings.topics import CHANGE_DAY, CHOICE, column_of, day_field, query_for
 from records.interview.cells import all_questions
-from records.models import CommentState, Paper, Proposal, RecordVersion, ReviewComment
+from records.models import Paper, Proposal, RecordVersion, ReviewComment
 from records.review.commenting import places_of, reason_lines
 from records.review.services.comments import Part
 from records.sheets.kinds import kind_of
 from registry.cells.lines import PlacedComment
-from registry.cells.states import SEE_COMMENTS
+from registry.cells.states import SEE_COMMENTS, CommentState
 
 OWN = "filing-"  # begins the key of a line that the proposal says of itself
 

@@ -15,16 +15,16 @@ from records.filings.topics import CHOICE, SENTENCE_FIELDS, column_of
 from records.interview.cells import all_questions, cell_of
 from records.interview.forms import PageArguments
 from records.interview.services import answer_questions
-from records.models import CommentState, Proposal, RecordVersion, ReviewComment
+from records.models import Proposal, RecordVersion, ReviewComment
 from records.proposals.services.drafting import CHANGE_SUFFIX
 from records.proposals.services.locks import lock_proposal, locked_record
 from records.register.services.amending import revise_record
 from records.register.services.revisions import START_FIELDS
 from records.sheets.data_categories import FIELDS as CATEGORIES
 from records.sheets.kinds import kind_of
-from registry.cells.guards import OtherVersion as OtherVersion
 from registry.cells.guards import version_to_change
 from registry.cells.services import store_reply
+from registry.cells.states import CommentState
 
 
 @transaction.atomic
@@ -32,7 +32,7 @@ def answer_cell(record: RecordVersion, *, page: PageArguments, actor: Actor) -> 
     """Save as `answer_questions` does. An open comment whose cell changes, on any sheet, is thereby answered."""
     waiting = lock_proposal(record.proposal).comments.filter(state=CommentState.OPEN).with_subjects()
     before = {comment: _commented_values(comment, waiting) for comment in waiting}
-    remaining = answer_questions(record, **page, actor=actor, adds_sheets=True)
+    remaining = answer_questions(record, **page, actor=actor)
     for comment in waiting.all():
         if _commented_values(comment, before) != before[comment]:
             comment.store_as(actor, action="answer_comments", state=CommentState.DONE)
@@ -84,7 +84,7 @@ def revise_cell(
     draft = proposal.records()[0]
     on_draft = page.copy()
     on_draft["lock"] = draft.lock
-    answer_questions(draft, **on_draft, actor=actor, adds_sheets=True)
+    answer_questions(draft, **on_draft, actor=actor)
     return proposal
 
 

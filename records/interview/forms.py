@@ -1,4 +1,4 @@
-"""The form of a page of the interview: some questions over a part of the editor's form."""
+"""The form of a page of the interview: some questions over a part of the sheet's form."""
 
 import re
 from collections.abc import Mapping, Sequence
@@ -47,14 +47,6 @@ def _items_of(text: str) -> list[str]:
     return [found[2] for found in numbered] if len(numbered) == len(items) > 1 else items
 
 
-def _with_codes(data: QueryDict, choices: Sequence[Question]) -> QueryDict:
-    """Release 0.4.0's forms sent a choice's label."""
-    data = data.copy()
-    for key in data.keys() & {one.key for one in choices}:
-        data.setlist(key, [stored.released_codes(key).get(value, value) for value in data.getlist(key)])
-    return data
-
-
 def _shown_fields(question: Question, record: RecordVersion, cell: str, only: str) -> list[SheetField]:
     """A cell that prints only folded fields, such as 責任者, opens just those."""
     fields = question.sheet_fields(record)
@@ -68,10 +60,7 @@ def _shown_fields(question: Question, record: RecordVersion, cell: str, only: st
 
 
 def _kept_alone(data: QueryDict | None, questions: Sequence[Question]) -> list[Question]:
-    """A released form's `alone` names no question, and means the whole page."""
     ticked = data.getlist("alone") if data else []
-    if set(ticked) - script.questions().keys():
-        return list(questions)
     return [question for question in questions if question.key in ticked]
 
 
@@ -86,7 +75,7 @@ class PageArguments(TypedDict):
 
 
 class PageForm:
-    """The editor's form with only the fields that `questions` ask, and their choices.
+    """The sheet's form with only the fields that `questions` ask, and their choices.
 
     `offered`: the items of the 業務. `cell`: the row of the sheet from which it was opened. `only`: its one field.
     `records`: the sheets of the proposal. Later ones share its answers, and earlier ones too if it `fills_earlier`.
@@ -110,7 +99,7 @@ class PageForm:
         self.names = with_criterion(field.name for fields in self._fields.values() for field in fields)
         written = dict.fromkeys(question.target(record) for question in self.choices)
         targets = [name for name in written if name and name not in self.names]
-        self.form = form = FORMS[kind_of(record).code](data and _with_codes(data, self.choices), instance=copy(record))
+        self.form = form = FORMS[kind_of(record).code](data, instance=copy(record))
         if {*CATEGORIES} <= {*self.names}:
             for name in CATEGORIES:
                 form.fields[name].widget = forms.RadioSelect(CHIPS, form.fields[name].widget.choices)
@@ -241,7 +230,7 @@ class PageForm:
         self.form.optional_notes = self.form.optional_notes | {f"{question.key}_other": "「その他」の場合"}
 
     def _drop_contrary_choices(self, records: Sequence[RecordVersion]) -> None:
-        """A linkage is a system, and a cloud cannot keep nothing. A released POST is still accepted."""
+        """A linkage is a system, and a cloud cannot keep nothing."""
         if self.form.fields.keys().isdisjoint(["logs", "outage", "erasure"]):
             return
         linkages = linkages_beside(self.record, records)
@@ -253,8 +242,8 @@ class PageForm:
 
     def _drop_choice(self, key: str, dropped: str) -> None:
         if key in self.form.fields and self.form[key].initial != dropped:
-            widget = self.form.fields[key].widget
-            widget.choices = [(code, label) for code, label in widget.choices if code != dropped]
+            field = cast(forms.ChoiceField, self.form.fields[key])
+            field.choices = [(code, label) for code, label in field.widget.choices if code != dropped]
 
     def _block(self, question: Question) -> Block:
         form = self.form

@@ -56,11 +56,6 @@ class Question(interview.Question):
         """What was typed for その他."""
         return next((one.removeprefix(stored.OWN) for one in answer if one.startswith(stored.OWN)), "")
 
-    def coded(self, answer: Iterable[str]) -> list[str]:
-        """An answer as it is stored, also when it is given in the released labels."""
-        codes = {*self.choices, stored.UNCONFIRMED}
-        return [one if one in codes or one.startswith(stored.OWN) else stored.coded(self.key, one) for one in answer]
-
     def sentences(self, answer: Sequence[str]) -> list[str]:
         """What an answer writes. That of その他 is the clerk's own sentence, or their words behind the label."""
         written = (localize(self.choices[one].sentence) for one in answer if one in self.choices)
@@ -78,7 +73,7 @@ class Question(interview.Question):
         return list(dict.fromkeys(filter(None, [*self.sentences(answer), self.own_words(answer)])))
 
     def answer(self, record: RecordVersion) -> list[str]:
-        """The stored codes, unless the text says otherwise: it may be last time's, or rewritten in the editor."""
+        """The stored codes, unless the text says otherwise: it may be last time's, or rewritten by hand."""
         if not self.choices:
             return []
         saved = stored.read(record.answers).get(self.key, [])

@@ -1,4 +1,4 @@
-"""Saves a page of the interview through the editor's service."""
+"""Saves a page of the interview through `edit_record`."""
 
 from collections.abc import Iterator, Mapping, Sequence
 from copy import copy
@@ -75,22 +75,19 @@ def answer_questions(
     answers: Answers,
     lock: int,
     actor: Actor,
-    alone: bool | Sequence[Question] = False,
-    adds_sheets: bool = False,
+    alone: Sequence[Question] = (),
     fills_earlier: bool = False,
     same_company: bool | None = None,
 ) -> list[str]:
     """Save fields and choices, also on the later sheets that share a question. Raises as `edit_record`.
 
-    `alone`: the questions that change no other sheet, or True for all. `fills_earlier`: earlier sheets share too.
-    `adds_sheets`: a choice that is newly made brings the sheet that it calls for.
+    `alone`: the questions that change no other sheet. `fills_earlier`: earlier sheets share too.
+    A choice that is newly made brings the sheet that it calls for.
     Returns the labels of the changed choices whose former sentence may remain: reworded by hand, or in a 資料.
     """
-    answers = {question: question.coded(answer) for question, answer in answers.items()}
     records = lock_proposal(record.proposal).records()
     before = next((one for one in records if one == record), record)
-    kept_alone = questions if alone is True else alone or ()
-    shared = [question for question in questions if question not in kept_alone]
+    shared = [question for question in questions if question not in alone]
     following = followers(before, shared, records, fills_earlier=fills_earlier)
     saved = _save(before, with_kinds_for(before, values, "kinds"), answers, lock, actor, same_company)
     current = list(records)
@@ -101,17 +98,16 @@ def answer_questions(
         chosen = {question: answers[question] for question in its_questions if question in answers}
         current[records.index(other)] = _save(other, carried, chosen, other.lock, actor, same_company)
     passed_on = copy(saved)  # what the other sheets may learn of it
-    for question in kept_alone:
+    for question in alone:
         for name in question.names(saved):
             setattr(passed_on, name, getattr(before, name))
     if isinstance(before, LinkageVersion) and isinstance(passed_on, LinkageVersion):
         _share_received_items(before, passed_on, current, actor)
     if isinstance(before, OutsourcingVersion) and isinstance(passed_on, OutsourcingVersion):
         _share_last_day(before, passed_on, current, actor)
-    if adds_sheets:
-        for kind in chosen_for(saved):
-            if kind not in chosen_for(before) or any(_new_gaps(kind, before, passed_on, current)):
-                _serve_called_sheet(kind, before, passed_on, actor)
+    for kind in chosen_for(saved):
+        if kind not in chosen_for(before) or any(_new_gaps(kind, before, passed_on, current)):
+            _serve_called_sheet(kind, before, passed_on, actor)
     return [one.label for one, answer in answers.items() if _leaves_sentence(before, one, answer)]
 
 

@@ -157,11 +157,8 @@ class Step:
         return not self.lacks_fields and all(one.answer(self.record) for one in needed)
 
 
-def steps_of(records: Sequence[RecordVersion], *, asks_implied: bool = False) -> list[Step]:
-    """Sheet by sheet, and 追加の確認 last; a page with nothing left to ask is dropped.
-
-    `asks_implied`: keep the questions that another answer implies, as a released form did.
-    """
+def steps_of(records: Sequence[RecordVersion]) -> list[Step]:
+    """Sheet by sheet, and 追加の確認 last; a page with nothing left to ask is dropped."""
     steps = []
     for at, record in enumerate(records):
         for page in pages_of(record):
@@ -171,8 +168,7 @@ def steps_of(records: Sequence[RecordVersion], *, asks_implied: bool = False) ->
                 for question in applying
                 if not any(_is_answered_by(record, other, question) for other in records[:at])
             ]
-            if not asks_implied:
-                own = [question for question in own if not _is_implied(question, record, records[:at])]
+            own = [question for question in own if not _is_implied(question, record, records[:at])]
             # The company is asked about beside its name. The page is for a name that came by another way.
             if own and not (page.slug == COMPANY and own[0].answer(record)):
                 steps.append(Step(record, page, own, records))

@@ -13,23 +13,17 @@ OWN = f"{OTHER}:"  # leads the clerk's own words
 ADDED = {OTHER: "その他", UNCONFIRMED: "未確認"}  # to the choices of every question
 
 
-def released_codes(key: str) -> dict[str, str]:
-    """By the label that release 0.4.0 stored and sent for it, the code of each choice of a question."""
-    codes: dict[str, str] = fixture("interview-released").get(key, {}).get("choices", {})
-    return codes | {"その他": OTHER, "未確認": UNCONFIRMED}
-
-
-def coded(key: str, value: str) -> str:
-    """The code of a released label; any other text is the clerk's own."""
-    code = released_codes(key).get(value, OTHER)
-    return OWN + value if code == OTHER else code
+def _coded(key: str, label: str) -> str:
+    """Return the code of a label that release 0.4.0 stored; any other text is the clerk's own."""
+    codes: dict[str, str] = fixture("interview-released")[key].get("choices", {}) | {"未確認": UNCONFIRMED}
+    return codes.get(label, OWN + label)
 
 
 def read(stored: Stored) -> dict[str, list[str]]:
     """Also of a row that release 0.4.0 wrote: it is tracked, so it keeps its labels until its next save."""
     keys = {one["label"]: key for key, one in fixture("interview-released").items()}
     return {
-        keys.get(name, name): [coded(keys[name], one) if name in keys else one for one in answer]
+        keys.get(name, name): [_coded(keys[name], label) for label in answer] if name in keys else list(answer)
         for name, answer in stored.items()
     }
 

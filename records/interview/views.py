@@ -7,7 +7,7 @@ from typing import cast
 from uuid import UUID, uuid4, uuid5
 
 from django.contrib import messages
-from django.http import HttpResponse, QueryDict
+from django.http import HttpResponse
 from django.utils import timezone
 from django.views.decorators.http import require_http_methods, require_safe
 
@@ -17,8 +17,7 @@ from history import conflicts
 from history.errors import StaleEdit
 from organization import rules
 from organization.http import SignedInRequest
-from records.contracts.forms.company_question import MARKER
-from records.interview import script, services
+from records.interview import services
 from records.interview.causes import cause_of_sheet
 from records.interview.duplicates import warn_of_duplicates
 from records.interview.forms import PageForm
@@ -35,7 +34,7 @@ from records.proposals.services.copying import files_to_copy
 from records.proposals.views.base import PROPOSALS, records_of
 from records.review.comparing import text_of
 from records.review.examples import examples
-from records.sheets.kinds import KINDS, OUTSOURCING, RecordKind, kind_of
+from records.sheets.kinds import KINDS, RecordKind, kind_of
 from records.sheets.stale import in_words_of
 from records.sheets.views.closing import answer_closed
 from registry.models import ActivityVersion
@@ -107,7 +106,6 @@ def resume_proposal(request: SignedInRequest, pk: int) -> HttpResponse:
 def answer_questions(
     request: SignedInRequest, kind: RecordKind, pk: int, slug: str, sections: NewSections
 ) -> HttpResponse:
-    """One page. With `?checking`, as released links have it, it asks shared questions too and leads to the sheet."""
     data = request.POST if request.method == "POST" else None
     try:
         rows = kind.model.objects.select_related("proposal").only("proposal")  # `records` reads the sheet itself
@@ -121,16 +119,12 @@ def answer_questions(
     records = record.proposal.records()
     if record in records:
         record = copy(records[records.index(record)])  # it was read with its related rows
-    is_released = data is not None and MARKER not in data
     page = find_page(pages_of(record), slug)
-    steps = steps_of(records, asks_implied=is_released)
+    steps = steps_of(records)
     current = next((one for one in steps if (one.record, one.page) == (record, page)), None)
     questions = [one for one in page.questions if applies(one, record, records)]
-    if current and "checking" not in request.GET:
+    if current:
         questions = list(current.questions)
-    if is_released and kind is OUTSOURCING:
-        questions = _as_released(questions, request.POST)
-    questions += _no_longer_asked(page, questions, request.POST)
     if not questions:
         return go_to(request, "resume_proposal", pk=record.proposal_id)
     versions = ActivityVersion.objects.filter(activity=getattr(record, "providing_activity_id", record.activity_id))
@@ -174,21 +168,8 @@ def answer_questions(
     return answer_form(request, "records/interview_page.html", context, invalid=form.is_bound)
 
 
-def _no_longer_asked(page: script.Page, asked: Sequence[script.Question], data: QueryDict) -> list[script.Question]:
-    """A released form sends the handling of delicate items after 「含まない」 too."""
-    unasked = [question for question in page.questions if question not in asked]
-    return [question for question in unasked if question.when == "sensitive" and question.key in data]
-
-
-def _as_released(questions: Sequence[script.Question], data: QueryDict) -> list[script.Question]:
-    """A released form sends 契約の期間 with another page, and does not know 電算結合の終了."""
-    optional = ("term", "linkage_end")
-    kept = [question for question in questions if question.key not in optional]
-    return [*kept, *(script.questions()[key] for key in optional if key in data)]
-
-
 def _save(request: SignedInRequest, asked: PageForm) -> None:
-    remaining = services.answer_questions(asked.record, **asked.arguments(), actor=request.user, adds_sheets=True)
+    remaining = services.answer_questions(asked.record, **asked.arguments(), actor=request.user)
     warn_of_sentences(request, remaining)
 
 

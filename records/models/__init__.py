@@ -4,7 +4,7 @@
 from records.models import parts  # noqa: F401
 from records.models.buffers import EditBuffer
 from records.models.checks import CheckAnswer
-from records.models.comments import CommentState, ReviewComment
+from records.models.comments import ReviewComment
 from records.models.criteria import Criterion, CriterionScope, Precedent
 from records.models.endings import EndingAnswer, PeriodEnd, ReminderDay
 from records.models.grounds import ActGround, Ground, UseForm
@@ -40,7 +40,6 @@ __all__ = [
     "CheckAnswer",
     "Checklist",
     "ChecklistAnswer",
-    "CommentState",
     "Confirmation",
     "Criterion",
     "CriterionScope",

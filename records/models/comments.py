@@ -10,7 +10,7 @@ from history.models import TrackedModel, TrackedQuerySet
 from organization.models import User
 from records.models.about import COLUMNS, AboutPart, at_most_one
 from records.models.proposals import Proposal
-from registry.cells.states import CommentState as CommentState  # its first home
+from registry.cells.states import CommentState
 
 
 class CommentQuerySet(TrackedQuerySet):

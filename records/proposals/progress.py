@@ -16,7 +16,7 @@ from records.contracts import yearly_contracts
 from records.contracts.companies import last_of_company, last_of_former_company
 from records.contracts.services import contracts
 from records.filings.links import part_url
-from records.models import CommentState, Confirmation, OutsourcingVersion, Paper, Proposal, RecordVersion, ReviewComment
+from records.models import Confirmation, OutsourcingVersion, Paper, Proposal, RecordVersion, ReviewComment
 from records.models.renewals import RenewalChoice, RenewalLine
 from records.proposals.presenting import Card
 from records.proposals.self_approvals import OWN_FILINGS, self_approver_of
@@ -25,15 +25,15 @@ from records.proposals.services.settling import awaiting_provider, open_records
 from records.proposals.services.steps import is_revisable
 from records.proposals.services.undoing import is_finally_called_off
 from records.register.services.revisions import UNTOUCHED, is_untouched
-from records.review.services.completeness import missing_fields
 from records.sheets.buffering import Unsaved
 from records.sheets.kinds import kind_of
 from records.states import FINAL, RESULTS, Route, Status
+from registry.cells.states import CommentState
 from web.steps import Button, Link, Step
 
 HANDING_ON = {"request_approval": "承認依頼", "submit_proposal": "提出"}
 _ACTIONS = (
-    *HANDING_ON, "approve_proposal", "send_back_proposal", "accept_proposal", "return_proposal",
+    *HANDING_ON, "approve_proposal", "accept_proposal", "return_proposal",
     "decide_proposal", "reject_proposal", "report_proposal", "undo_decision", "withdraw_proposal", "edit_proposal",
     "ask_inquiry", "number_proposal", "request_paper", "supplement_paper", "submit_papers", "record_contract",
     "start_registration", "link_activity", "explain_late_filing",
@@ -67,25 +67,6 @@ def open_actions(user: User, proposal: Proposal, records: Sequence[RecordVersion
     if proposal.migrated_on or (proposal.form_date is None and proposal.department_id not in user.department_ids_today):
         actions.discard("undo_withdrawal")
     return actions
-
-
-def editor_url(part: RecordVersion | Paper | Proposal) -> str:
-    """Where a part of a draft is edited."""
-    if isinstance(part, RecordVersion):
-        return reverse("edit_end" if part.is_end else "edit_record", args=[kind_of(part), part.pk])
-    return reverse("edit_paper" if isinstance(part, Paper) else "edit_proposal", args=[part.pk])
-
-
-def after_saving(user: User, record: RecordVersion) -> str:
-    """The page after a finished sheet: the next sheet that needs work, else the one that hands the proposal on."""
-    proposal = record.proposal
-    records = proposal.records()
-    commented = {comment.record for comment in _open_comments(proposal)}
-    later = records[records.index(record) + 1 :]
-    unfinished = [one for one in later if one in commented or missing_fields(one) or is_untouched(one)]
-    if unfinished := unfinished or [one for one in records if missing_fields(one)]:
-        return part_url(unfinished[0])
-    return hand_on_url(user, proposal, records)
 
 
 def hand_on_url(user: User, proposal: Proposal, records: Sequence[RecordVersion]) -> str:
@@ -175,9 +156,9 @@ class Progress:
             note = f"{name}は、{UNTOUCHED}"
         else:
             return Step(title, done=True, note=name)
-        url = self._url("resume_proposal") if card.missing else part_url(card.record)
-        if card.record in self.unsaved:
-            url = part_url(card.record)
+        url = part_url(card.record)
+        if card.missing and card.record not in self.unsaved:
+            url = self._url("resume_proposal")
         return Step(title, note=note, button=Button("記録票を入力", url) if self.may_edit else None)
 
     def _return(self) -> Iterator[Step]:
@@ -197,7 +178,7 @@ class Progress:
             return
         if unsaved := [paper for paper in self.papers if paper in self.unsaved]:
             note = f"「{unsaved[0]}」に未保存の入力があります。"
-            yield Step("資料の作成", note=note, button=Button("資料を入力", editor_url(unsaved[0])))
+            yield Step("資料の作成", note=note, button=Button("資料を入力", part_url(unsaved[0])))
         elif self.papers:
             yield Step("資料の作成", optional=True, done=True, note=f"{len(self.papers)}件")
         elif self.may_edit:
@@ -234,7 +215,7 @@ class Progress:
         return Step(
             "課長の承認",
             note=localize("課長が承認すると、情報公開課に提出されます。"),
-            links=self._links(send_back_proposal="差戻し"),
+            links=self._links(approve_proposal="差戻し"),  # the review has both buttons
             button=self._button("approve_proposal", "承認"),
         )
 

@@ -1,4 +1,4 @@
-"""What a comment can be about: the parts of a proposal, and the fields that the form of each has."""
+"""What a comment can be about: the fields that the form of each part of a proposal has."""
 
 from collections.abc import Iterable
 
@@ -7,7 +7,7 @@ from django.utils import timezone
 
 from common.boxes import text_in
 from printing import sheets
-from records.models import CommentState, Paper, Proposal, ReviewComment
+from records.models import Paper, Proposal, ReviewComment
 from records.papers.forms.papers import paper_form
 from records.papers.sheets import PAPER
 from records.proposals.forms.proposals import EditProposalForm
@@ -16,12 +16,7 @@ from records.review.forms.comments import offer_answers
 from records.review.services.comments import Part, Place
 from records.sheets.forms.by_kind import FORMS
 from records.sheets.kinds import kind_of
-
-
-def parts_of(proposal: Proposal) -> list[Part]:
-    """What can be commented on, in the order of the file: its sheets, its papers, and what it says of itself."""
-    papers = proposal.papers.in_use().select_related("proposal__department__parent").prefetch_related("sections")
-    return [*proposal.records(), *papers, proposal]
+from registry.cells.states import CommentState
 
 
 def places_of(part: Part) -> list[Place]:

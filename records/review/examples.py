@@ -16,7 +16,6 @@ from organization.models import User
 from records.sheets.kinds import kind_of
 from records.states import SETTLED, WAITING
 
-FIELDS = ("purpose", "work", "protection", "linkage_form", "demanded_measures")  # which a released POST may ask for
 MOST = 3  # for each field
 _CANDIDATES, _TERMS = 60, 18
 # Words of nearly every title: they say nothing of what a record is about.
@@ -54,11 +53,6 @@ def examples(user: User, draft: Any, names: Sequence[str]) -> dict[str, list[Exa
                 distinct.setdefault(key, Example(text, row))
         found[name] = list(distinct.values())
     return found
-
-
-def text_of(user: User, draft: Any, name: str, pk: int | None) -> str:
-    """The example of that record; empty when the user is not offered it."""
-    return (_accepted(user, draft).filter(pk=pk).values_list(name, flat=True).first() or "").strip()
 
 
 def _accepted(user: User, draft: Any) -> QuerySet:

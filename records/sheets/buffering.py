@@ -12,8 +12,6 @@ from organization.models import User
 from records.models import EditBuffer, Paper, RecordVersion
 from records.sheets.kinds import kind_of, sheet_name
 
-# Fields that the form has only while there are sheets beside this one.
-_OFFERED_BESIDE = ("same_for_all", "sibling_locks")
 _LOCK_DIGITS = 10
 
 
@@ -25,7 +23,7 @@ def find(user: User, record: RecordVersion | Paper) -> EditBuffer | None:
 
 def keep(user: User, record: RecordVersion | Paper, typed: QueryDict, *, names: Iterable[str], at: datetime) -> None:
     """Remember the fields `names` of the form as typed, right or wrong; what else was sent is not kept."""
-    data = {name: typed.getlist(name) for name in (*names, *_OFFERED_BESIDE) if name in typed}
+    data = {name: typed.getlist(name) for name in names if name in typed}
     EditBuffer.objects.update_or_create(
         user=user,
         target=_target(record),

@@ -21,7 +21,6 @@ class SheetField:
     cell: str  # the row of the sheet that prints it; empty where none does
     question: str  # a key of fixtures/interview.toml; empty for a link that follows from a typed number
     is_folded: bool = False  # under the question's `more_label`
-    place: str = ""  # its own part of the cell, by which a released POST of comments names it
     column: str | None = ""  # of import and export, where that is not its name; None where no column carries it
 
 
@@ -44,40 +43,30 @@ def period_fields(question: str) -> tuple[SheetField, ...]:
     cell = "period_from"
     return (
         SheetField("period_from", Owner.PLAN, cell=cell, question=question, column="start"),
-        SheetField("period_to", Owner.PLAN, cell=cell, question=question, place="period_to", column="end"),
-        SheetField(
-            "continues_from",
-            Owner.PLAN,
-            cell=cell,
-            question=question,
-            is_folded=True,
-            place="continues_from",
-            column="start",
-        ),
+        SheetField("period_to", Owner.PLAN, cell=cell, question=question, column="end"),
+        SheetField("continues_from", Owner.PLAN, cell=cell, question=question, is_folded=True, column="start"),
     )
 
 
 def kind_fields(question: str) -> tuple[SheetField, ...]:
     return (
         SheetField("kinds", Owner.COUNTERPART, cell="kinds", question=question),
-        SheetField(
-            "kinds_other", Owner.COUNTERPART, cell="kinds", question=question, is_folded=True, place="kinds_other"
-        ),
+        SheetField("kinds_other", Owner.COUNTERPART, cell="kinds", question=question, is_folded=True),
     )
 
 
 def ground_fields(question: str) -> tuple[SheetField, ...]:
     return (
         SheetField("grounds", Owner.PLAN, cell="grounds", question=question),
-        SheetField("ground_law", Owner.PLAN, cell="grounds", question=question, place="ground_law"),
-        SheetField("ground_reason", Owner.PLAN, cell="grounds", question=question, place="ground_reason"),
-        SheetField("criterion_article", Owner.PLAN, cell="grounds", question="criterion", place="criterion_article"),
-        SheetField("criterion_type", Owner.PLAN, cell="grounds", question="criterion", place="criterion_type"),
+        SheetField("ground_law", Owner.PLAN, cell="grounds", question=question),
+        SheetField("ground_reason", Owner.PLAN, cell="grounds", question=question),
+        SheetField("criterion_article", Owner.PLAN, cell="grounds", question="criterion"),
+        SheetField("criterion_type", Owner.PLAN, cell="grounds", question="criterion"),
     )
 
 
 def use_form_fields(question: str) -> tuple[SheetField, ...]:
     return (
         SheetField("use_forms", Owner.PLAN, cell="forms", question=question),
-        SheetField("use_forms_other", Owner.PLAN, cell="forms", question=question, is_folded=True, place="forms_other"),
+        SheetField("use_forms_other", Owner.PLAN, cell="forms", question=question, is_folded=True),
     )

@@ -2,10 +2,8 @@
 
 from collections.abc import Iterable, Sequence
 
-from history import side_effects
 from records.models import RecordVersion
-from records.sheets.fields import Owner
-from records.sheets.kinds import kind_of, sheet_name
+from records.sheets.kinds import kind_of
 from records.sheets.kinds.base import is_empty
 
 
@@ -34,29 +32,8 @@ def shares_counterpart(source: RecordVersion, other: RecordVersion) -> bool:
     return not differing(source, other, names) or (is_open and are_of_two_activities(source, other))
 
 
-def fields_for(source: RecordVersion, other: RecordVersion) -> list[str]:
-    """The fields that `source` may write into `other`. A counterpart is filled in, but never replaced."""
-    kind = kind_of(source)
-    kept = () if shares_counterpart(source, other) else kind.owned_by(Owner.COUNTERPART, Owner.COMPANY)
-    return [name for name in kind.shared_fields if name not in kept]
-
-
 def number_of(record: RecordVersion, records: Sequence[RecordVersion]) -> int:
     """Return its place among the proposal's `records`, or 0 for the only sheet of its kind, which needs no number."""
     if sum(type(other) is type(record) for other in records) == 1:
         return 0
     return records.index(record) + 1
-
-
-def describe(record: RecordVersion, number: int, names: Sequence[str] = ()) -> str:
-    """「2枚目の外部委託記録票「収納に関する業務」（委託理由）」."""
-    labels = "・".join(map(kind_of(record).label_of, names))
-    place = f"{number}枚目の" if number else ""
-    return place + sheet_name(record) + (f"（{labels}）" if labels else "")
-
-
-def report_change(before: RecordVersion, after: RecordVersion, records: Sequence[RecordVersion]) -> None:
-    """Name a sheet that was saved along with another, unless it stayed as it was. `records`: of the proposal."""
-    if after.lock != before.lock:
-        changed = differing(before, after, kind_of(after).editable)
-        side_effects.report(describe(after, number_of(after, records), changed))

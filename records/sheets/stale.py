@@ -1,30 +1,11 @@
-"""編集の競合 of a 記録票: the row that was saved in between may be one of the sheets beside."""
+"""編集の競合 of a 記録票: the words in which both versions are shown."""
 
-from collections.abc import Iterable
 from typing import Any
 
 from common.rows import RowsField
 from history import conflicts
-from history.conflicts import Difference, Shown
-from history.errors import StaleEdit
+from history.conflicts import Shown
 from records.models import RecordVersion
-from records.sheets.forms.records import RecordForm, locks_text
-from records.sheets.kinds import kind_of
-
-
-def refuse(form: RecordForm, stale: StaleEdit, siblings: Iterable[RecordVersion] = ()) -> list[Difference]:
-    """Tell the bound `form` that somebody saved in between; the next attempt counts from what stands now.
-
-    A sheet beside that was saved is named; `siblings` are those as they stand now.
-    """
-    current, shown = stale.current, in_words_of(stale.current)
-    if current.pk == form.instance.pk:
-        conflicts.refuse(form, stale)
-        return conflicts.conflicts(form, current, form._meta.fields, shown)
-    form.data = form.data.copy()
-    form.add_error(None, f"「{current}」の記録票：{stale}")
-    form.data["sibling_locks"] = locks_text(siblings)
-    return conflicts.conflicts(form, current, kind_of(current).shared_fields, shown)
 
 
 def in_words_of(record: RecordVersion) -> Shown:

@@ -11,7 +11,6 @@ from django.forms.boundfield import BoundField
 from django.utils import timezone
 
 from common import fiscal_year
-from common.explicit_answers import ask
 from common.formfields import WholeDateField
 from common.forms import WardForm
 from common.wareki import format_date
@@ -43,7 +42,7 @@ class RefreshSurveyForm(StepForm):
         super().__init__(**kwargs)
         if survey.due_on < today and surveys.has_new_records(survey):
             passed = f"回答期限（{format_date(survey.due_on)}）を過ぎています。未提出のすべての課に適用します。"
-            self.fields["due_on"] = ask(day_box("新しい回答期限", required=False, help_text=passed))
+            self.fields["due_on"] = day_box("新しい回答期限", help_text=passed)
 
 
 class CountField(forms.IntegerField):

@@ -2,7 +2,6 @@
 //
 //   form[data-aids-url]    answers with the [data-aid] elements for the buffered input; asked after each autosave
 //   form[data-aids-due]    the page came without some of them: asked at once
-//   button[name=example]   adds the text of its example to the field that its value names
 
 const PAUSE_MS = 400;
 const form = document.querySelector("form[data-aids-url]");
@@ -39,15 +38,3 @@ form?.addEventListener("autosaved", () => {
 });
 form?.addEventListener("submit", () => clearTimeout(timer));
 if (form?.hasAttribute("data-aids-due")) refresh();
-
-form?.addEventListener("click", (event) => {
-  const button = event.target.closest("button[name=example]");
-  if (!button) return;
-  event.preventDefault();
-  const field = form.elements[button.value.split(":")[0]];
-  const text = button.closest("li").querySelector("blockquote").textContent;
-  field.value = [field.value.trimEnd(), text].filter(Boolean).join("\n");
-  button.closest("details").open = false;
-  field.focus();
-  field.dispatchEvent(new Event("input", { bubbles: true }));
-});

@@ -64,7 +64,8 @@ def collection_draft(names=tuple(COLLECTION_SHEETS), **values):
         proposal, kind=LINKAGE, activities=businesses(names), token=uuid.uuid4(), actor=clerk
     )
     if values:
-        drafting.edit_record(records[0], values=values, lock=records[0].lock, actor=clerk, same_for_all=True)
+        for record in records:
+            drafting.edit_record(record, values=values, lock=record.lock, actor=clerk)
     return records[0]
 
 

@@ -1,9 +1,8 @@
 """年度更新 in every state that a page shows."""
 
-from records.contracts.services.renewals import approve_renewal
 from tests.e2e.drafts import person
 from tests.e2e.page import Page
-from tests.records.contracts import contract, marked, requested
+from tests.records.contracts import approve_as_shown, contract, marked, requested
 
 
 def renewals():
@@ -11,7 +10,7 @@ def renewals():
     clerk, head, other = person("shuno-tanto"), person("shuno-kacho"), person("zeimu-tanto")
     own, others = (user.assignments_today[0].department for user in (clerk, other))
     contract(own, "見本：督促状の印刷委託")
-    approved = approve_renewal(requested(own, clerk), actor=head)
+    approved = approve_as_shown(requested(own, clerk), actor=head)
     waiting = requested(own, clerk, {contract(own, "見本：納付案内の電話委託"): "change"})
     contract(others, "見本：申告書の入力委託")
     marked(others, other)

@@ -50,7 +50,7 @@ def test_the_manual_begins_with_the_day_of_ones_own_role(client, role):
 def test_a_page_leads_to_its_task_with_pictures_and_without_files_for_others(client):
     client.force_login(person(Role.CLERK))
     assert client.get(reverse("manual")).status_code == 200
-    for page, title in (("edit_record", "委託・結合などの手続を始める"), ("view_activity", "業務とファイルを登録する")):
+    for page, title in (("answer_cell", "委託・結合などの手続を始める"), ("view_activity", "業務とファイルを登録する")):
         answer = client.get(f"{reverse('manual')}?page={page}", follow=True)
         assert answer.context["task"].title == title
     assert client.get(reverse("manual_task", args=["no-such-task"])).status_code == 404

@@ -29,10 +29,9 @@ from records.states import Status
 from search.writing import renew_waiting
 from tests.ending import end_transaction
 from tests.file_register.factories import registered_file
-from tests.records.form_data import form_data
 from tests.wards import standing_ward
 
-LIST, SEARCH, PAGE, SAVE = 7, 8, 16, 18
+LIST, SEARCH, PAGE = 7, 8, 16
 RECORD_KILOBYTES = 25
 HOME_KILOBYTES = 60
 # What is over the target still, and why: docs/performance.md. This may only go down.
@@ -232,14 +231,6 @@ def test_a_long_trail_asks_no_more_than_a_short_one(ward: BenchWard) -> None:
     assert few == _counts(visitor, urls)
 
 
-def test_the_preview_while_typing_asks_within_the_limit_of_a_save(ward: BenchWard) -> None:
-    visitor = Visitor(ward.clerk)
-    url = reverse("autosave_record", args=[LINKAGE, ward.draft.pk])
-    first = _count(visitor.post, url, form_data(ward.draft))
-    again = _count(visitor.post, url, form_data(ward.draft))
-    assert max(first, again) <= SAVE
-
-
 def test_a_save_asks_as_much_in_a_full_register_as_in_an_empty_one(ward: BenchWard) -> None:
     visitor = Visitor(ward.clerk)
     few = _count(_save, visitor, ward)
@@ -250,8 +241,8 @@ def test_a_save_asks_as_much_in_a_full_register_as_in_an_empty_one(ward: BenchWa
 
 def _save(visitor: Visitor, ward: BenchWard) -> None:
     draft = LinkageVersion.objects.get(pk=ward.draft.pk)
-    data = form_data(draft) | {"purpose": f"{draft.purpose}。"}
-    visitor.post(reverse("edit_record", args=[LINKAGE, draft.pk]), data, status=303)
+    data = {"purpose": f"{draft.purpose}。", "lock": draft.lock}
+    visitor.post(question_url(draft, cell="purpose"), data, status=303)
 
 
 @pytest.mark.only_on("sqlite")

@@ -16,7 +16,6 @@ from notices.models import Notice
 from notices.services import tell
 from organization.models import Role, User
 from organization.permissions.outcomes import OUTCOMES
-from records.proposals.services.locks import file_version
 from records.proposals.services.steps import request_approval
 from registry.services import return_activity, submit_activity
 from tests.organization.factories import DepartmentFactory, person
@@ -34,7 +33,7 @@ def unread(user):
     return list(Notice.objects.filter(user=user, read_at=None).order_by("pk").values_list("text", flat=True))
 
 
-@pytest.mark.parametrize("step", ["approve_proposal", "send_back_proposal", "withdraw_proposal"])
+@pytest.mark.parametrize("step", ["approve_proposal", "review_proposal", "withdraw_proposal"])
 def test_a_request_for_approval_is_read_for_every_head_once_anybody_has_settled_it(client, step):
     seed_layouts(SYSTEM)
     section = DepartmentFactory()
@@ -43,8 +42,11 @@ def test_a_request_for_approval_is_read_for_every_head_once_anybody_has_settled_
     tell(head, "ほかのお知らせ", settled.get_absolute_url())
     client.force_login(clerk if step == "withdraw_proposal" else head)
     url = reverse(step, args=[settled.pk])
-    version = file_version(settled)
-    assert client.post(url, {"reason": "見直しのため", "version": version}).status_code == 303
+    typed = {"reason": "見直しのため"}
+    if step == "review_proposal":
+        typed = client.tokens_for(reverse("approve_proposal", args=[settled.pk]))
+        typed |= {"do": "return", "return_reason": "見直しのため"}
+    assert client.post(url, typed).status_code == 303
     left = Notice.objects.filter(user__in=[head, other_head], read_at=None, text__contains="承認依頼")
     assert [one.url for one in left] == [waiting.get_absolute_url()] * 2
     assert "ほかのお知らせ" in unread(head)

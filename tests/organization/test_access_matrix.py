@@ -184,8 +184,6 @@ class Walk:
         if name not in SENT:
             for user, status in expected.items():
                 got = self._people[user].get(address, QUERIES.get(name)).status_code
-                if (name, got) == ("edit_record", 303):  # it has a page only for who left input unsaved
-                    got = 200
                 # What only the present state forbids is refused on a page that says so.
                 self._hold(user, address, status, 403 if got == 409 else got)
             # Each role without the line was just refused, before any view; of them one sends the form too.

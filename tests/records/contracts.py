@@ -5,8 +5,9 @@ from datetime import timedelta
 from django.utils import timezone
 
 from common.wareki import PartialDate
+from organization.models.departments import heir_for
 from records.contracts.services import renewals
-from records.contracts.yearly_contracts import contracts_of, open_batch
+from records.contracts.yearly_contracts import contracts_of, marked_lines, note_exclusions, open_batch, version_of
 from records.sheets.kinds import OUTSOURCING
 from tests.records.factories import CONFIRMED, migrated, the_record
 
@@ -40,3 +41,11 @@ def marked(department, actor, choices=None):
 def requested(department, clerk, choices=None):
     """The same, waiting for the head."""
     return renewals.request_renewal(marked(department, clerk, choices), actor=clerk)
+
+
+def approve_as_shown(batch, *, actor):
+    batch.refresh_from_db()
+    today = timezone.localdate()
+    lines = marked_lines(batch)
+    note_exclusions(lines, heir_for(actor, batch.department, today), today)
+    return renewals.approve_renewal(batch, version=version_of(batch, lines), actor=actor)

@@ -9,9 +9,9 @@ from records.proposals.presenting import sheet_fragment
 from records.proposals.services.drafting import AlreadyRemoved, add_records, create_proposal, edit_record, remove_record
 from records.sheets.kinds import KINDS, LINKAGE, OUT_OF_PURPOSE
 from tests.client import Client
-from tests.editors import record_values
 from tests.organization.factories import person
-from tests.records.factories import LINKAGE_VALUES, VALUES, draft, ensure_criteria, section, token
+from tests.records.factories import LINKAGE_VALUES, draft, section, token
+from tests.records.test_interview import TYPED, answer_all
 from tests.registry.factories import registered_activity
 from tests.wards import shared
 from tests.writes import refused, trail_breaks
@@ -88,25 +88,21 @@ class TestAnEmptyDraft:
             call(proposal, clerk, activities=activities)
 
     @pytest.mark.parametrize("kind", list(KINDS.values()), ids=list(KINDS))
-    def test_three_identical_sheets_for_three_businesses_are_one_action_on_the_page(self, collection, kind, layouts):
+    def test_three_identical_sheets_for_three_businesses_are_filled_in_together(self, collection, kind, layouts):
         proposal, clerk, activities = collection
         client = Client()
         client.force_login(clerk)
         chosen = {"kind": kind.code, "activities": [activity.pk for activity in activities], "token": token()}
         added = client.post(reverse("add_record", args=[proposal.pk]), chosen)
         first = proposal.records()[0]
-        assert added.headers["Location"] == reverse("edit_record", args=[kind, first.pk])
-        ensure_criteria()
-        values = VALUES[kind.code] | ({"providing_department": section("区立中学校")} if kind is OUT_OF_PURPOSE else {})
-        typed = {name: getattr(value, "pk", value) for name, value in values.items() if value is not None}
-        typed |= {"lock": 0, "activity_name": BUSINESSES[0], "same_for_all": "on"}
-        typed["sibling_locks"] = record_values(first)["sibling_locks"]
-        saved = client.post(added.headers["Location"], typed)
-        assert saved.status_code == 303, saved.content.decode()
+        assert added.headers["Location"].startswith(f"/records/{kind.code}/{first.pk}/questions/")
+        registered_activity(section("税務課"), name="課税に関する業務", number_as_printed="0902-01")
+        given = {"providing_department": section("税務課").pk, "providing_number": "0902-01", "subject": "見本の委託"}
+        answer_all(client, client.get(added.headers["Location"]), **given)
         sheets = [sheet_fragment(record) for record in proposal.records()]
         assert [BUSINESSES[number] in sheet for number, sheet in enumerate(sheets)] == [True] * 3
         assert len({sheet.replace(name, "業務") for sheet, name in zip(sheets, BUSINESSES, strict=True)}) == 1
-        assert {record.purpose for record in proposal.records()} == {values["purpose"]}
+        assert {record.purpose for record in proposal.records()} == {TYPED["purpose"]}
 
 
 def test_a_business_without_a_number_leaves_the_box_empty_and_one_with_a_number_fills_it():

@@ -14,7 +14,6 @@ from records.papers.services import papers
 from records.papers.services.papers import PaperEntry
 from records.proposals.services import drafting, steps
 from records.proposals.services.authorship import others_wrote
-from records.proposals.services.locks import StaleStep, file_version, require_version
 from records.review.checks.running import check_file
 from records.review.services import checks
 from tests.organization.factories import person
@@ -188,11 +187,9 @@ def test_warnings_and_their_answers_keep_no_file_back(proposal):
 
 
 def test_an_answer_is_part_of_the_file(proposal):
-    """A step on an older page is refused, and a head cannot submit as his own what somebody else answered."""
-    version, head = file_version(proposal), person(Role.HEAD, proposal.department)
+    """A head cannot submit as his own what somebody else answered."""
+    head = person(Role.HEAD, proposal.department)
     answer(proposal)
-    with pytest.raises(StaleStep):
-        require_version(proposal, version)
     assert others_wrote(proposal, [head.pk])
 
 

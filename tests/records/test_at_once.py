@@ -11,6 +11,8 @@ from history.once import AlreadySent
 from history.writing import SYSTEM
 from organization.models import Role, User
 from organization.rules import NotPermitted
+from records.interview.cells import question_of
+from records.interview.services import answer_questions
 from records.models import LinkageVersion, OutsourcingVersion, Proposal
 from records.proposals.services.drafting import add_records, create_proposal, edit_record
 from records.proposals.services.settling import accept_proposal, decide_proposal
@@ -110,17 +112,18 @@ def test_a_file_is_accepted_once_however_many_officers_press_at_once():
 
 def test_the_shared_text_of_a_file_is_saved_whole_even_when_two_sheets_are_saved_at_once():
     proposal = draft()
-    for _ in range(2):
-        add_sheet(proposal, LINKAGE)
+    for name in ("見本の業務", "見本の別の業務"):
+        add_sheet(proposal, LINKAGE, activity_name=name)
     records = proposal.records()
 
     def save(number):
         record = records[number % 3]
         values = {"purpose": f"目的{number}", "provided_items": f"項目{number}"}
-        return edit_record(record, values=values, lock=record.lock, actor=SYSTEM, same_for_all=True)
+        page = {"questions": [question_of(record, name) for name in values], "values": values, "answers": {}}
+        return answer_questions(record, **page, lock=record.lock, actor=SYSTEM, fills_earlier=True)
 
     results = all_at_once(save)
-    assert {type(result) for result in results} == {LinkageVersion, StaleEdit}
+    assert {type(result) for result in results} == {list, StaleEdit}
     texts = {(record.purpose, record.provided_items) for record in Proposal.objects.get(pk=proposal.pk).records()}
     assert len(texts) == 1
 

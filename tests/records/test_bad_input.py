@@ -17,13 +17,13 @@ from organization.models import Role
 from records.papers.attaching import LIMIT
 from records.proposals.services import steps
 from records.proposals.services.errors import RecordContradictory, RecordIncomplete
-from records.proposals.services.locks import file_version
 from records.review.services.completeness import missing_fields
 from records.review.services.contradictions import contradictions
-from records.sheets.kinds import KINDS, LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, PROVISION, kind_of
+from records.sheets.kinds import KINDS, LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, PROVISION
 from registry import services as registry
 from tests.files.conftest import SAMPLES
 from tests.organization.factories import person
+from tests.records.cells import send_cell
 from tests.records.factories import (
     FOR_COUNCIL,
     VALUES,
@@ -50,18 +50,10 @@ PAGE_SOURCE = "<p>目的は</p><script src=//example.com/x.js></script>"
 LOCKED_OFFICE = b"\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1" + bytes(504) + "EncryptedPackage".encode("utf-16-le") + bytes(512)
 
 
-def sent(record, **values):
-    """The form of a record as a browser sends it; `values` differ from the complete sheet."""
-    kind = kind_of(record)
-    typed = {name: value for name, value in VALUES[kind.code].items() if value is not None} | values
-    if kind is OUT_OF_PURPOSE:
-        typed |= {"providing_department": record.providing_department_id}
-    return {"lock": record.lock, **typed}
-
-
 def post(client, record, **values):
+    """Send the cell of the first of `values`."""
     client.force_login(person(Role.CLERK, record.proposal.department))
-    return client.post(reverse("edit_record", args=[kind_of(record), record.pk]), sent(record, **values))
+    return send_cell(client, record, next(iter(values)).partition(".")[0], **values)
 
 
 REVERSED = {
@@ -127,7 +119,7 @@ def test_a_decision_without_its_day_or_number_is_refused_with_what_was_typed_and
         ("令和4年2月1日", "二十六", "諮問番号は数字のみ入力してください"),
     ]:
         with rolled_back(words):
-            typed = {"version": file_version(proposal), "council_date": day, "consultation_number": number}
+            typed = {"council_date": day, "consultation_number": number}
             answer = client.post(reverse("decide_proposal", args=[proposal.pk]), typed)
             assert (answer.status_code, answer.context["form"].is_valid()) == (422, False)
             assert words in str(answer.context["form"].errors)

@@ -18,6 +18,7 @@ from records.review.services.contradictions import contradictions
 from records.sheets.kinds import LINKAGE, OUTSOURCING, PROVISION
 from records.states import Route, Status
 from tests.organization.factories import person
+from tests.records.cells import send_cell
 from tests.records.factories import accepted_under_the_act, change_of, edited, proposal_in, the_record, token
 from tests.seeds import seed_layouts
 from tests.wards import shared
@@ -29,31 +30,31 @@ SOON, LATER = TODAY + timedelta(days=30), TODAY + timedelta(days=90)
 _rows, layouts = shared(lambda: seed_layouts(SYSTEM))
 
 
-def begin(client, kind, record, **typed):
-    client.force_login(person(Role.CLERK, record.proposal.department))
-    typed = {"title": "変更", "reason": "理由", "token": token()} | typed
-    return client.post(reverse("revise_record", args=[kind, record.pk]), typed)
-
-
 def coming(**values):
     return the_record(proposal_in(Status.NOTIFIED, OUTSOURCING, continues_from=PartialDate.of(SOON), **values))
 
 
-@pytest.mark.parametrize(("kind", "name"), [(LINKAGE, "flow_steps"), (OUTSOURCING, "media"), (PROVISION, "items")])
-def test_a_released_post_leads_to_what_changes_with_the_day_filled_in(client, kind, name):
+def begin(record, starts_on):
+    return amending.revise_record(record, title="変更", reason="理由", token=token(), actor=SYSTEM, starts_on=starts_on)
+
+
+@pytest.mark.parametrize("kind", [LINKAGE, OUTSOURCING, PROVISION])
+def test_a_change_begins_on_its_day_and_not_without_a_cell(client, kind):
     record = the_record(proposal_in(Status.NOTIFIED, kind))
-    with rolled_back():
-        early = begin(client, kind, record, starts_on="R3.4.1")
-        assert "より後の日" in early.context["form"].errors["starts_on"][0]
-    url = begin(client, kind, record, changes=[name], starts_on=format_date(SOON))["Location"]
-    draft = record.replaced_by.get()
-    assert kind.period(draft) == (SOON, None)  # a last day that was over is asked for again
-    assert name in client.get(url).context["asked"].names
+    client.force_login(person(Role.CLERK, record.proposal.department))
+    url = reverse("revise_record", args=[kind, record.pk])
+    with nothing_written():
+        assert client.post(url, {"title": "変更", "reason": "理由", "token": token()})["Location"] == url
+        early = send_cell(client, record, "purpose", purpose="別の目的", starts_on="R3.4.1", reason="理由")
+    assert "より後の日" in early.context["form"].errors["starts_on"][0]
+    send_cell(client, record, "purpose", purpose="別の目的", starts_on=format_date(SOON), reason="理由")
+    assert kind.period(record.replaced_by.get()) == (SOON, None)  # a last day that was over is asked for again
 
 
 def test_an_untouched_copy_is_not_done(client):
     record = coming()
-    assert begin(client, OUTSOURCING, record, starts_on=format_date(LATER)).status_code == 303
+    client.force_login(person(Role.CLERK, record.proposal.department))
+    begin(record, LATER)
     draft = record.replaced_by.get()
 
     def first_step():

@@ -45,7 +45,7 @@ from tests.home.dashboards import groups
 from tests.incidents.pages import boxes
 from tests.organization.factories import person
 from tests.records import factories as made
-from tests.records.contracts import LAST, NEXT, TODAY, contract, requested
+from tests.records.contracts import LAST, NEXT, TODAY, approve_as_shown, contract, requested
 from tests.records.test_renewals import TABLE, WHY, successor, table_of
 from tests.registry.factories import registered_activity, submitted_change_of
 from tests.seeds import seed_layouts
@@ -80,7 +80,7 @@ def fresh(row):
 
 
 def renew(ward, choice="renew"):
-    renewals.approve_renewal(requested(fresh(ward.own), ward.clerk, {ward.record: choice}), actor=ward.head)
+    approve_as_shown(requested(fresh(ward.own), ward.clerk, {ward.record: choice}), actor=ward.head)
     return successor(ward.record)
 
 
@@ -158,6 +158,8 @@ def test_the_heads_old_page_is_refused_with_what_has_changed_since(ward, client)
         slip()
         with nothing_written():
             assert "新しい記録票の内容が変わりました" in client.post(TABLE, typed).text
+            del typed["facts"]
+            assert client.post(TABLE, typed).status_code == 422
     batch = requested(ward.own, ward.clerk)
     approve = reverse("approve_renewal", args=[batch.pk])
 

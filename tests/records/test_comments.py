@@ -1,4 +1,4 @@
-"""コメント: what only a proposal has of it, and its released POSTs. test_reviews.py has what all registers share."""
+"""コメント: what only a proposal has of it. test_reviews.py has what all registers share."""
 
 import pytest
 from django.urls import reverse
@@ -10,14 +10,12 @@ from organization.models import Role
 from organization.permissions import RULES
 from records.models import Proposal, ReviewComment
 from records.proposals.services import drafting, settling, steps
-from records.proposals.services.locks import file_version
 from records.register.services import record_ends
-from records.review.commenting import parts_of, places_of
+from records.review.commenting import places_of
 from records.review.services import comments
 from records.sheets.kinds import LINKAGE, OUT_OF_PURPOSE, OUTSOURCING
 from records.states import Status
 from tests.client import Client
-from tests.editors import record_values
 from tests.organization.factories import person
 from tests.records.cast import REASON, everybody
 from tests.records.factories import (
@@ -46,7 +44,7 @@ def signed_in(user):
 
 def comment(proposal, actor, text=WORDS, field="purpose", part=None):
     """What `actor` says of one field of a part, by default of the first sheet."""
-    part = part or parts_of(proposal)[0]
+    part = part or proposal.records()[0]
     (place,) = (place for place in places_of(part) if place.name == field)
     comments.comment_on_proposal(proposal, part=part, places=[place], texts={field: text}, actor=actor)
 
@@ -59,21 +57,6 @@ def typed_of(form):
 
 class TestOnASubmittedFile:
     _rows, file = shared(submitted, scope="class")
-
-    def test_released_posts_comment_return_and_tick(self, file):
-        office, clerk = signed_in(person(Role.OFFICE)), signed_in(person(Role.CLERK, file.department))
-        address = reverse("comment_on_proposal", args=[file.pk])
-        assert office.get(address)["Location"].startswith(reverse("accept_proposal", args=[file.pk]))
-        sent = office.post(address, {"purpose": WORDS, "then": "return"})
-        assert sent["Location"] == reverse("return_proposal", args=[file.pk])
-        for page in ("view_proposal", "proposal_history"):
-            assert WORDS not in clerk.get(reverse(page, args=[file.pk])).text
-        office.post(sent["Location"], {"version": file_version(file), "reason": "急ぎます。"})
-
-        record = the_record(file)
-        typed = record_values(record) | {f"answer_{ReviewComment.objects.get().pk}": "on"}
-        assert clerk.post(reverse("edit_record", args=[LINKAGE, record.pk]), typed).status_code == 303
-        assert ReviewComment.objects.get().state == "done"
 
     def test_comments_on_an_accepted_file_are_kept_for_whoever_sees_its_history_and_ask_for_nothing(self, file):
         office = person(Role.OFFICE)
@@ -105,19 +88,13 @@ class TestOnASubmittedFile:
         assert WORDS in told
         assert ("この目的はおかしい。" in told, told.count(RULES["comment_on_proposal"].label)) == (False, 1)
 
-    def test_a_comment_makes_the_page_of_a_step_stale(self, file):
-        version = file_version(file)
-        comment(file, person(Role.OFFICE))
-        assert file_version(file) != version
-
-    def test_a_tick_waits_for_the_record_to_be_saved(self, file):
+    def test_a_tick_waits_for_its_text_to_be_saved(self, file):
         office = person(Role.OFFICE)
-        comment(file, office)
-        steps.return_proposal(file, reason=REASON, actor=office)
-        client, record = signed_in(person(Role.CLERK, file.department)), the_record(file)
-        address = reverse("edit_record", args=[LINKAGE, record.pk])
-        typed = record_values(record)
-        drafting.edit_record(record, values={"purpose": "ほかの人の目的"}, lock=record.lock, actor=SYSTEM)
+        comment(file, office, field="title", part=file)
+        file = steps.return_proposal(file, reason=REASON, actor=office)
+        client, address = signed_in(person(Role.CLERK, file.department)), reverse("edit_proposal", args=[file.pk])
+        typed = typed_of(client.get(address).context["form"])
+        drafting.edit_proposal(file, title="ほかの人の件名", filing_reason="", lock=file.lock, actor=SYSTEM)
         answer = f"answer_{ReviewComment.objects.get().pk}"
         assert client.post(address, typed | {answer: "on"}).status_code == 422
         assert ReviewComment.objects.get().state == "open"
@@ -139,16 +116,17 @@ def test_while_a_file_is_looked_through_colleagues_read_the_comments_and_the_dep
     file = submitted(OUT_OF_PURPOSE)
     comment(file, person(Role.OFFICE))
     colleague = person(Role.OFFICE)
-    address = reverse("comment_on_proposal", args=[file.pk])
+    address = reverse("review_proposal", args=[file.pk])
     assert WORDS in signed_in(colleague).get(reverse("accept_proposal", args=[file.pk])).text
     others = [person(Role.CLERK, file.department), person(Role.HEAD, file.department)]
     others += [person(Role.HEAD, provider_of(file)), person(Role.AUDITOR), person(Role.IT)]
     for user in others:
         client = signed_in(user)
-        assert client.get(address).status_code == 403
+        refusal = client.get(address)
+        assert (refusal.status_code in (403, 409), WORDS in refusal.text) == (True, False)
         assert WORDS not in client.get(reverse("proposal_history", args=[file.pk])).text
     # Who typed while the file was handed on gets the words back, and nobody else's.
-    late = signed_in(others[1]).post(address, {"purpose": "遅れたコメント"})
+    late = signed_in(others[1]).post(address, {"comment": "遅れたコメント"})
     assert (late.status_code, "遅れたコメント" in late.text, WORDS in late.text) == (409, True, False)
 
 
@@ -204,7 +182,7 @@ def test_the_pages_ask_as_much_for_many_comments_as_for_one():
     def asked(fields):
         steps.request_approval(file, actor=SYSTEM)
         steps.approve_proposal(file, actor=SYSTEM)
-        for part in parts_of(Proposal.objects.get())[:2]:
+        for part in Proposal.objects.get().records():
             for place in places_of(part)[:fields]:
                 comment(file, office, WORDS, place.name, part)
         in_review = statements(lambda: reviewer.get(review))

@@ -14,13 +14,13 @@ from incidents.statements.services import draft_statement
 from organization.models import Role
 from records.contracts.inspections import next_inspections
 from records.contracts.services.supervision import add_supervision
+from records.filings.links import question_url
 from records.models import OutsourcingVersion, Partner, SupervisionEntry
 from records.proposals.services import settling, steps
 from records.register.services import amending
 from records.sheets.kinds import OUTSOURCING
 from records.states import Route
 from registry.misfits import queries
-from tests.editors import record_values
 from tests.home.dashboards import tasks
 from tests.home.test_calendar_file import events
 from tests.incidents.factories import IncidentKindFactory, answered
@@ -32,7 +32,7 @@ from tests.reverses.running import clock
 from tests.seeds import seed_layouts
 from tests.visiting import Visitor, words_of
 from tests.wards import shared
-from tests.writes import rolled_back
+from tests.writes import nothing_written, rolled_back
 
 pytestmark = pytest.mark.django_db
 OLD = "見本印刷サービス株式会社"
@@ -130,11 +130,6 @@ def submit(user, url, **typed):
     return visitor.press(page, next(button for button in page.primary() if button.tag == "button"), typed)
 
 
-def post_to_editor(user, sheet, **typed):
-    visitor = Visitor(user)
-    return visitor.open(visitor.client.post(url_of("edit_record", sheet), record_values(sheet) | typed)["Location"])
-
-
 def rename(user, url, answer, **typed):
     """Send a new name, and then the `answer` to the question that it brings up."""
     page = submit(user, url, **typed)
@@ -168,15 +163,13 @@ def last_inspected_on(day=JUNE):
 
 
 @pytest.mark.both_engines
-@pytest.mark.parametrize("page", [("edit_record",), ("answer_questions", "partner")])
+@pytest.mark.parametrize("page", ["cell", "interview"])
 def test_the_winner_of_the_tender_starts_with_nothing_of_the_old_company(ward, page):
     marks = {"choice_*": "change", "note_*": "入札のため", "contract_number_*": "新第1号"}
     submit(ward.head, reverse("renew_contracts"), **marks)
     sheet = OutsourcingVersion.objects.get(replaces=ward.record)
-    if page[1:]:
-        saved = rename(ward.clerk, url_of(page[0], sheet, *page[1:]), "another", partner_name=NEW, method=True)
-    else:
-        saved = post_to_editor(ward.clerk, sheet, partner_name=NEW)
+    url = question_url(sheet, field="partner_name") if page == "cell" else url_of("answer_questions", sheet, "partner")
+    saved = rename(ward.clerk, url, "another", partner_name=NEW, method=True)
     sheet = accept(sheet.proposal)
     assert (sheet.subcontracts, sheet.partner_address, sheet.contract_number) == ([], "", "新第1号")
     assert (sheet.items, "引き継ぎません" in saved.response.text) == (ward.record.items, True)
@@ -212,7 +205,7 @@ def test_an_entry_belongs_to_the_company_that_was_named_whatever_its_day(ward):
     assert last_inspected_on() is None
 
 
-@pytest.mark.parametrize("cause", ["spelling", "renaming", "merger", "erratum", "editor", "interview"])
+@pytest.mark.parametrize("cause", ["spelling", "renaming", "merger", "erratum", "interview"])
 def test_the_same_company_under_another_name_keeps_what_it_has(ward, cause):
     name = {"spelling": "見本印刷サービス㈱", "merger": NEW, "erratum": OLD}.get(cause, "見本プリント株式会社")
     if cause == "renaming":
@@ -221,8 +214,6 @@ def test_the_same_company_under_another_name_keeps_what_it_has(ward, cause):
     if cause == "merger":
         ward.old.store_as(SYSTEM, action="succeed_partner", reason="合併", successor=ward.new, succeeded_on=APRIL)
     sheet = change(ward, partner_name=name)
-    if cause == "editor":
-        post_to_editor(ward.clerk, sheet, contractor="same")
     if cause == "interview":
         submit(ward.clerk, url_of("answer_questions", sheet, "company"), company="same")
     sheet = accept(sheet.proposal)
@@ -244,8 +235,16 @@ def test_an_erratum_keeps_the_company_by_the_answer_and_not_by_the_likeness(ward
     assert last_inspected_on() == inspected_on
 
 
+def test_a_new_name_is_not_saved_without_that_answer(ward):
+    sheet = change(ward)
+    url = question_url(sheet, field="partner_name")
+    with nothing_written():
+        response = Visitor(ward.clerk).client.post(url, {"lock": sheet.lock, "partner_name": NEW})
+    assert [*response.context["form"].errors] == ["same_company"]
+
+
 @pytest.mark.parametrize("is_change", [True, False])
-def test_so_does_a_draft(ward, is_change):
+def test_a_draft_keeps_the_company_by_the_answer_too(ward, is_change):
     east = {"partner_name": "東日本電信電話株式会社", "subcontracts": [SECOND_SUBCONTRACT]}
     sheet = change(ward, **east) if is_change else made.the_record(draft(ward, **east))
     url = url_of("answer_questions", sheet, "partner")

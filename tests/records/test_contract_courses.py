@@ -14,7 +14,7 @@ from records.contracts.inspection_status import inspection_status
 from records.contracts.services.contracts import record_contract
 from records.contracts.services.partners import create_partner, edit_partner
 from records.contracts.supervising import earlier_parts
-from records.register.services.reversals import undo_contract
+from records.register.services.reversals import filled_in, undo_contract
 from records.review.checks.fields import field_of_problem
 from records.review.services.remarks import remarks
 from records.sheets.kinds import OUT_OF_PURPOSE, OUTSOURCING, PROVISION
@@ -209,7 +209,7 @@ def test_a_copied_consent_is_printed_as_the_former_contracts_until_the_new_one_i
     client.post(url, {"lock": sheet.lock, "permitted_on_0": "R8.3.25"})
     assert printed_consent(sheet) == printed_consent(later) == "令和8年3月25日"
     assert "permitted_on_0" not in client.get(url).text
-    undo_contract(sheet, reason="誤記", actor=ward.clerk)
+    undo_contract(sheet, names=filled_in(sheet, "undo_contract"), reason="誤記", actor=ward.clerk)
     assert printed_consent(sheet) == copied
 
 

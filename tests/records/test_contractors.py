@@ -7,6 +7,7 @@ import pytest
 from django.core.files.uploadedfile import SimpleUploadedFile
 from django.urls import reverse
 
+from bench.forms import as_sent
 from history.writing import SYSTEM
 from organization.models import Role
 from organization.reorganizing import NewDepartment, reorganize
@@ -57,8 +58,9 @@ def test_an_inspection_keeps_its_checks_and_files_for_its_department(client, rec
     download = reverse("download_file", args=[entry.files.get().file_id])
     assert ("適 1、否 1" in page, download in page, client.get(download).status_code) == (True, True, 200)
 
-    corrected = {name: sent[name] for name in ("kind", "on", "by_whom")} | {"text": "訂正", "reason": "誤記", "lock": 0}
-    assert client.post(reverse("correct_supervision", args=[entry.pk]), corrected).status_code == 303
+    correcting = reverse("correct_supervision", args=[entry.pk])
+    corrected = as_sent(client.get(correcting).context["form"]) | {"text": "訂正", "reason": "誤記"}
+    assert client.post(correcting, corrected).status_code == 303
     assert SupervisionEntry.objects.get().checks == entry.checks
     client.post(reverse("remove_supervision_file", args=[entry.pk, entry.files.get().pk]), {"reason": "別の写真"})
     assert client.get(download).status_code == 404

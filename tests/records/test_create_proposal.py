@@ -34,7 +34,7 @@ def test_the_same_token_again_gives_the_first_one_back():
     clerk, key = person(Role.CLERK, department), token()
     first = call(department, clerk, token=key)
     assert call(department, clerk, token=key) == first
-    edit_proposal(first, title="預金調査（第二次）の案件", lock=first.lock, actor=clerk)
+    edit_proposal(first, title="預金調査（第二次）の案件", filing_reason="", lock=first.lock, actor=clerk)
     assert call(department, clerk, token=key) == first
     with pytest.raises(AlreadySent, match="既に「預金調査（第二次）の案件」が保存されています"):
         call(department, clerk, token=key, title="二度目")

@@ -9,6 +9,7 @@ from django.urls import reverse
 from history.writing import SYSTEM
 from organization.models import Role
 from organization.rules import NotPermitted
+from records.filings.links import question_url
 from records.models import Precedent
 from records.proposals.precedents import tables
 from records.proposals.services.criteria import CriteriaClosed, add_criterion
@@ -16,6 +17,7 @@ from records.proposals.services.errors import RecordContradictory
 from records.proposals.services.steps import request_approval
 from records.sheets.kinds import OUT_OF_PURPOSE, PROVISION
 from tests.organization.factories import person
+from tests.records.cells import send_cell
 from tests.records.factories import (
     COUNCIL_DATE,
     accepted,
@@ -139,14 +141,13 @@ def test_only_the_office_and_the_administrator_write_criteria():
 def test_the_form_offers_the_rows_and_takes_no_other(client, layouts):
     record = the_record(draft(OUT_OF_PURPOSE))
     client.force_login(person(Role.CLERK, record.proposal.department))
-    address = reverse("edit_record", args=[OUT_OF_PURPOSE, record.pk])
-    offered = client.post(address, {}).context["form"].fields["criterion"].queryset
+    address = question_url(record, field="criterion")
+    offered = client.get(address).context["form"].fields["criterion"].queryset
     assert {(row.scope, row.number) for row in offered} == {("use", 1), ("use", 2)}
     other = next(row for row in ensure_criteria() if row.scope == "provision")
-    answer = client.post(address, {"lock": record.lock, "criterion": other.pk})
+    answer = send_cell(client, record, "criterion", criterion=other.pk)
     assert answer.context["form"].errors["criterion"] == ["類型は、選択肢の中から選択してください。"]
     chosen = offered.get(number=2)
-    values = {"lock": record.lock, "criterion": chosen.pk, "grounds": ["preapproved"], "applied_on": "R3.11.30"}
-    client.post(address, values)
+    send_cell(client, record, "criterion", criterion=chosen.pk)
     record.refresh_from_db()
     assert (record.criterion, record.criterion_article, record.criterion_type) == (chosen, 4, 2)

@@ -77,7 +77,9 @@ def test_a_proposal_takes_the_subject_unless_a_person_titled_it_otherwise(client
         made.edited(type(record).objects.get(), subject=subject)
         assert Proposal.objects.get().title == subject
     proposal = Proposal.objects.get()
-    drafting.edit_proposal(proposal, title="見本の件名", lock=proposal.lock, actor=proposal.written_by)
+    drafting.edit_proposal(
+        proposal, title="見本の件名", filing_reason="", lock=proposal.lock, actor=proposal.written_by
+    )
     made.edited(type(record).objects.get(), subject="別の委託")
     assert Proposal.objects.get().title == "見本の件名"
 

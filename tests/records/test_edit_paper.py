@@ -13,7 +13,6 @@ from records.papers.services.paper_parts import Answer
 from records.papers.services.papers import PaperEntry
 from records.proposals.services import drafting
 from records.proposals.services.authorship import others_wrote
-from records.proposals.services.locks import StaleStep, file_version, require_version
 from tests.organization.factories import person
 from tests.records.factories import draft, in_each_state, section, token
 from tests.records.paper_factories import TEXTS, layout, paper_draft, texts_of
@@ -123,12 +122,6 @@ class TestAWrittenPaper:
         with trail_breaks(after=2):
             edited(paper, texts={"start": "令和5年", "partner": "別の会社"})
         assert texts_of(paper)["start"] == TEXTS["start"]
-
-    def test_a_step_is_refused_when_a_paper_changed_meanwhile(self, paper):
-        version = file_version(paper.proposal)
-        edited(paper, texts={"start": "令和5年"})
-        with pytest.raises(StaleStep):
-            require_version(paper.proposal, version)
 
     def test_an_attachment_too_long_or_saved_meanwhile_is_refused(self, paper):
         attachment = paper.attachments.first().attachment

@@ -14,7 +14,7 @@ pytestmark = pytest.mark.django_db
 
 
 def call(proposal, actor, title="新しい件名"):
-    return edit_proposal(proposal, title=title, lock=proposal.lock, actor=actor)
+    return edit_proposal(proposal, title=title, filing_reason="", lock=proposal.lock, actor=actor)
 
 
 @pytest.mark.parametrize("who", ["担当", "課長"])

@@ -1,19 +1,18 @@
-"""記録票の編集: what was typed is saved, for one sheet or for all of its kind in the file."""
+"""記録票の編集: what was typed is saved."""
 
 import pytest
 from django.core.exceptions import ValidationError
 
 from history.errors import StaleEdit
-from history.writing import SYSTEM
 from organization.models import Role
 from organization.rules import NotPermitted
-from records.proposals.services.drafting import add_records, edit_record
+from records.proposals.services.drafting import edit_record
 from records.sheets.kinds import LINKAGE, OUT_OF_PURPOSE
 from tests.organization.factories import person
-from tests.records.factories import add_sheet, draft, section, the_record, token
+from tests.records.factories import draft, section, the_record
 from tests.registry.factories import registered_activity
 from tests.wards import shared
-from tests.writes import nothing_written, refused, trail_breaks
+from tests.writes import nothing_written, refused
 
 pytestmark = [pytest.mark.django_db, pytest.mark.quick]
 
@@ -35,44 +34,17 @@ def test_saves_the_texts_as_typed_and_counts_the_save(proposal):
     assert record.history.count() == rows + 1
 
 
-def test_writes_what_the_sheets_share_into_the_others_and_leaves_each_its_own_business(proposal):
+def test_a_save_without_a_change_leaves_no_trail(proposal):
     clerk = person(Role.CLERK, proposal.department)
-    for _ in range(2):
-        add_records(proposal, kind=LINKAGE, activities=[], token=token(), actor=clerk)
-    use = add_sheet(proposal, OUT_OF_PURPOSE)
-    first, *others = [record for record in proposal.records() if record != use]
-    values = {"purpose": "同じ目的", "activity_name": "軽自動車税に関する業務"}
-    edit_record(first, values=values, lock=first.lock, actor=clerk, same_for_all=True)
-    records = proposal.records()
-    assert [record.purpose for record in records[:3]] == ["同じ目的"] * 3
-    assert [record.activity_name for record in records[:3]] == ["軽自動車税に関する業務", "", ""]
-    assert [record.lock for record in records[1:3]] == [other.lock + 1 for other in others]
-    assert records[3].purpose == use.purpose
-
-
-def test_a_save_without_a_change_leaves_no_trail_on_any_sheet(proposal):
-    clerk = person(Role.CLERK, proposal.department)
-    add_records(proposal, kind=LINKAGE, activities=[], token=token(), actor=clerk)
-    first = proposal.records()[0]
+    first = the_record(proposal)
     values = {name: getattr(first, name) for name in LINKAGE.editable}
     with nothing_written():
-        edit_record(first, values=values, lock=first.lock, actor=clerk, same_for_all=True)
+        edit_record(first, values=values, lock=first.lock, actor=clerk)
 
 
 def test_a_date_respelt_is_a_change(proposal):
     record = call(proposal, person(Role.CLERK, proposal.department), linked_on="R4.6")
     assert (record.linked_on.text, record.lock) == ("R4.6", 2)
-
-
-def test_a_sheet_beside_that_somebody_saved_since_is_not_overwritten(proposal):
-    clerk, beside = person(Role.CLERK, proposal.department), add_sheet(proposal, LINKAGE)
-    first, seen = proposal.records()[0], {beside.pk: beside.lock}
-    call(proposal, clerk, beside, purpose="隣の人の目的")
-    with refused(StaleEdit) as refusal:
-        edit_record(
-            first, values={"purpose": "自分の目的"}, lock=first.lock, actor=clerk, same_for_all=True, sibling_locks=seen
-        )
-    assert refusal.value.current.purpose == "隣の人の目的"
 
 
 def test_a_text_longer_than_any_sheet_is_refused(proposal):
@@ -125,13 +97,6 @@ def test_a_draft_may_hold_both_period_lines_while_it_is_written():
     proposal = draft(OUT_OF_PURPOSE)
     record = call(proposal, person(Role.CLERK, proposal.department), continues_from="平成12年4月1日")
     assert (bool(record.period_from), bool(record.continues_from)) == (True, True)
-
-
-def test_saves_all_sheets_or_none(proposal):
-    add_records(proposal, kind=LINKAGE, activities=[], token=token(), actor=SYSTEM)
-    first = proposal.records()[0]
-    with trail_breaks(after=2):
-        edit_record(first, values={"purpose": "同じ"}, lock=first.lock, actor=SYSTEM, same_for_all=True)
 
 
 def test_a_clerk_of_another_department_cannot_save_into_a_draft_that_names_theirs():

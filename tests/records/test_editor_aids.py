@@ -8,7 +8,7 @@ from django.urls import reverse
 from lxml import html
 
 from organization.models import Role
-from records.models import Attachment, EditBuffer
+from records.models import Attachment
 from records.proposals.services import steps
 from records.review.checks import RULES
 from records.review.checks.places import notes
@@ -19,7 +19,6 @@ from records.sheets.kinds import LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, PROVISION
 from tests.files.conftest import pdf
 from tests.organization.factories import person
 from tests.records.factories import (
-    OUTSOURCING_VALUES,
     accepted,
     decided,
     draft,
@@ -31,7 +30,6 @@ from tests.records.paper_factories import TEXTS, paper_draft
 from tests.wards import shared
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("module_layouts")]
-TYPED = OUTSOURCING_VALUES | {"lock": 1}
 MEASURES = (
     "従事者は病歴を閲覧する。操作ログを毎月、業務実績と突合する。データは30日で消去する。4時間以内に復旧し、紙で代替する。"
     "プライバシーマークを条件とし、誓約書を求める。再委託は認めない。終了後も守秘義務を負い、返還する。特記事項を付す。"
@@ -117,8 +115,8 @@ def test_the_request_for_approval_links_to_the_fields(client, clerk, record):
 
 
 def test_the_clauses_are_attached_without_a_paper_and_removed_again(client, clerk, record):
-    editor, url = address("edit_record", record), address("attach_clauses", record)
-    assert client.post(editor, TYPED | {"protection": "契約で定める。", "then": url})["Location"] == url
+    url = address("attach_clauses", record)
+    edited(record, protection="契約で定める。")
     steps.request_approval(record.proposal, actor=clerk)
     steps.send_back_proposal(record.proposal, reason="再考", actor=person(Role.HEAD, record.proposal.department))
 
@@ -139,27 +137,18 @@ def test_the_clauses_are_attached_without_a_paper_and_removed_again(client, cler
     assert client.post(address("remove_clauses", record))["Location"] == address("open_sheet", record)
     assert asks_for_clauses()
     steps.request_approval(record.proposal, actor=clerk)
-    assert client.post(url, {"upload": SimpleUploadedFile("特記事項.pdf", pdf())}).status_code == 403
+    assert client.post(url, {"upload": SimpleUploadedFile("特記事項.pdf", pdf())}).status_code == 409
 
 
 def test_examples_come_from_similar_accepted_records_that_the_user_may_see(client, clerk, record):
     def outsourcing(state, purpose, **values):
         return the_record(state(OUTSOURCING, purpose=purpose, **values))
 
-    near = outsourcing(decided, "近い<理由>", protection="練馬区個人情報保護条例第13条による。")
+    outsourcing(decided, "近い<理由>", protection="練馬区個人情報保護条例第13条による。")
     outsourcing(decided, "やや近い理由", subject="自動車の運行委託", activity_name="車両管理に関する業務")
     outsourcing(decided, "遠い理由", subject="給食の調理委託", activity_name="学校給食に関する業務")
     outsourcing(submitted, "未受理の理由", department=record.proposal.department)
-    hidden = outsourcing(accepted, "他課の審議前の理由")
-    editor = address("edit_record", record)
+    outsourcing(accepted, "他課の審議前の理由")
     found = examples(clerk, record, ["purpose", "work", "protection"])
     offered = {name: [one.text for one in its] for name, its in found.items()}
     assert offered == {"purpose": ["近い<理由>", "やや近い理由"], "work": [], "protection": []}
-
-    answer = client.post(editor, TYPED | {"purpose": "書きかけ", "example": f"purpose:{near.pk}"})
-    assert answer["Location"] == f"{editor}?aids=whole#id_purpose"
-    assert EditBuffer.objects.get().data["purpose"] == ["書きかけ\n近い<理由>"]
-    for example in (f"purpose:{hidden.pk}", "purpose:x", f"contract_number:{near.pk}", ":"):
-        page = after(client, editor, TYPED | {"purpose": "書きかけ", "example": example})
-        assert page.context["form"]["purpose"].value() == "書きかけ"
-    assert the_record(record.proposal).purpose == OUTSOURCING_VALUES["purpose"]

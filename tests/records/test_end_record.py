@@ -296,7 +296,6 @@ def test_a_clerk_files_the_end_from_the_records_page_and_mends_its_day(kind, run
     assert "終了する日" in shown
     assert "令和70年1月1日" in shown
     draft = kind.model.objects.get(ends_on__isnull=False)
-    assert client.get(reverse("edit_record", args=[kind, draft.pk])).headers["Location"].endswith("/edit-end/")
     saved = client.post(
         reverse("edit_end", args=[kind, draft.pk]), {"ends_on": "令和70年2月1日", "reason": REASON, "lock": "0"}
     )

@@ -3,6 +3,7 @@
 import pytest
 from django.urls import reverse
 
+from bench.forms import as_sent
 from history.writing import SYSTEM
 from organization.models import Role
 from organization.rules import NotPermitted
@@ -14,6 +15,7 @@ from records.papers.services.paper_errata import correct_paper
 from records.papers.sheets import paper_values
 from records.register.services.amending import correct_record
 from records.register.services.errata import NotASlip, NothingToCorrect, merged
+from records.sheets.forms.by_kind import FORMS
 from records.sheets.kinds import KINDS, LINKAGE, OUTSOURCING
 from tests.organization.factories import person
 from tests.records.cast import REASON, all_but, somebody
@@ -28,7 +30,6 @@ from tests.records.factories import (
     the_record,
     token,
 )
-from tests.records.form_data import form_data
 from tests.records.paper_factories import TEXTS, layout, paper_draft, texts_of
 from tests.records.survey_factories import opened, record_in_force, submitted_sheet
 from tests.registry.factories import registered_activity
@@ -267,7 +268,7 @@ def test_a_form_sent_back_as_it_was_opened_corrects_nothing(client, kind):
     values = FOR_COUNCIL if kind.has_grounds else {}
     record = the_record(decided(kind, ground_documents=[GROUND], **values))
     client.force_login(person(Role.OFFICE))
-    opened = form_data(record) | {"reason": "書き誤り"}
+    opened = as_sent(FORMS[kind.code](instance=record)) | {"reason": "書き誤り"}
     rows = {
         name: value
         for name, value in opened.items()

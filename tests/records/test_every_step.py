@@ -163,7 +163,7 @@ TRIED_BY_THE_MACHINE = {"create_proposal", "end_activity_records", "withdraw_con
 TRIED_BY = {
     verb: (file, test)
     for verbs, file, test in [
-        ("autosave_record discard_buffer", "test_editor_page.py", "test_a_draft_of_another_department_does_not_exist"),
+        ("discard_buffer", "test_cell_pages.py", "test_a_draft_of_another_department_does_not_exist"),
         ("autosave_paper", "test_paper_pages.py", "test_a_paper_of_another_departments_draft_does_not_exist"),
         (
             "discard_paper_buffer",
@@ -282,7 +282,9 @@ def refusal_of_the_permitted(case: Case, verb: str) -> type[DomainError] | None:
 def attempts(proposal, record, actor):
     """Each verb as a call."""
     return {
-        "edit_proposal": lambda: drafting.edit_proposal(proposal, title="別の件名", lock=proposal.lock, actor=actor),
+        "edit_proposal": lambda: drafting.edit_proposal(
+            proposal, title="別の件名", filing_reason="", lock=proposal.lock, actor=actor
+        ),
         "add_record": lambda: drafting.add_records(
             proposal, kind=KINDS["linkage"], activities=[], token=uuid.uuid4(), actor=actor
         ),

@@ -12,7 +12,6 @@ from records.models import Proposal
 from records.proposals.late_filings import late_filing, was_filed_late
 from records.proposals.self_approvals import self_approver_of
 from records.proposals.services import late_reasons, steps
-from records.proposals.services.locks import file_version
 from records.register.services import amending, record_ends
 from records.sheets.kinds import LINKAGE, OUT_OF_PURPOSE, OUTSOURCING
 from tests.ending import end_transaction
@@ -34,7 +33,7 @@ def is_late(proposal):
 
 
 def take(client, action, proposal, **typed):
-    answer = client.post(reverse(action, args=[proposal.pk]), {"version": file_version(proposal), **typed})
+    answer = client.post(reverse(action, args=[proposal.pk]), typed)
     assert answer.status_code == 303
     proposal.refresh_from_db()
 

@@ -9,6 +9,7 @@ from django.urls import reverse
 from history.writing import SYSTEM
 from organization.models import Role
 from printing import sheets
+from records.filings.links import question_url
 from records.models import OutsourcingVersion, ProvisionVersion
 from records.proposals.presenting import sheet_fragment
 from records.proposals.services import drafting, settling, steps
@@ -20,6 +21,7 @@ from records.sheets.forms.parts import OutsourcingField
 from records.sheets.kinds import KINDS, LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, PROVISION
 from registry import services as registry
 from tests.organization.factories import person
+from tests.records.cells import served
 from tests.records.factories import (
     FOR_COUNCIL,
     VALUES,
@@ -228,9 +230,8 @@ def test_list_page_pdf_and_links_show_it_on_its_days(kind, client):
 def test_rows_are_typed_saved_shown_and_taken_out_again(client, drafts):
     record = drafts[OUTSOURCING.code]
     client.force_login(person(Role.CLERK, record.proposal.department))
-    address = reverse("edit_record", args=[OUTSOURCING, record.pk])
-    typed = VALUES["outsourcing"] | {
-        "lock": record.lock,
+    address = question_url(record, field="subcontracts")
+    typed = served(client.get(address)) | {
         "subcontracts.name": ["見本データ株式会社", ""],
         "subcontracts.work": ["入力", ""],
         "subcontracts.permitted_on": ["R4.4.1", ""],
@@ -248,14 +249,6 @@ def test_rows_are_typed_saved_shown_and_taken_out_again(client, drafts):
     client.post(address, emptied)
     record.refresh_from_db()
     assert record.subcontracts == []
-
-
-def test_an_autosave_keeps_the_rows_too(client, drafts):
-    record = drafts[OUTSOURCING.code]
-    client.force_login(person(Role.CLERK, record.proposal.department))
-    typed = VALUES["outsourcing"] | {"lock": record.lock, "flow_steps.step": ["区が渡す。", "業者が入力する。"]}
-    assert client.post(reverse("autosave_record", args=[OUTSOURCING, record.pk]), typed).status_code == 200
-    assert "業者が入力する。" in client.get(reverse("edit_record", args=[OUTSOURCING, record.pk])).text
 
 
 def test_the_history_tells_rows_in_words(client, drafts):

@@ -3,7 +3,6 @@
 from datetime import date
 
 import pytest
-from django.urls import reverse
 
 from history.writing import SYSTEM
 from organization.models import Role
@@ -19,8 +18,8 @@ from records.review.services.contradictions import contradictions
 from records.review.services.remarks import remarks
 from records.sheets.kinds import OUT_OF_PURPOSE, PROVISION
 from tests.organization.factories import DepartmentFactory, OrganFactory, person
+from tests.records.cells import send_cell
 from tests.records.factories import UNDER_THE_ACT, accepted_under_the_act, draft, migrated, the_record
-from tests.records.form_data import form_data
 
 pytestmark = pytest.mark.django_db
 STARTS = [date(2023, 4, 1), date(2026, 10, 1)]
@@ -124,11 +123,10 @@ def test_the_assembly_is_outside_the_act_as_a_holder_and_a_recipient_as_a_user()
 def test_the_cell_offers_a_clinic_its_own_grounds_and_the_sheet_prints_them_alone(client, layouts):
     record = record_of(PROVISION, department=clinic(), grounds=[])
     client.force_login(person(Role.CLERK, record.proposal.department))
-    url = reverse("edit_record", args=[PROVISION, record.pk])
     assert "m27_consent" in client.get(question_url(record, field="grounds")).text
-    typed = {"grounds": ["m27_consent"], "foreign_country": "英国", "foreign_basis": "equivalent"}
-    data = {name: value for name, value in form_data(record).items() if value != []}
-    assert client.post(url, data | typed).status_code == 303
+    assert send_cell(client, record, "grounds", grounds=["m27_consent"]).status_code == 303
+    abroad = {"foreign_country": "英国", "foreign_basis": "equivalent"}
+    assert send_cell(client, record, "foreign_country", **abroad).status_code == 303
     sheet = sheet_fragment(the_record(record.proposal))
     assert ("法第27条第1項" in sheet, "法第28条第1項" in sheet, "法第69条" in sheet) == (True, True, False)
 

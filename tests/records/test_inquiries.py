@@ -10,7 +10,6 @@ from organization.models import Role
 from organization.rules import NotPermitted
 from records.models import Inquiry, InquiryEntry, Party, Proposal
 from records.proposals.services import settling, steps
-from records.proposals.services.locks import file_version
 from records.review.services import inquiries
 from records.review.services.inquiries import InquiryClosed, NotAParty, NotOfThisFile, NotTheAsker, Participant
 from records.sheets.kinds import LINKAGE, OUT_OF_PURPOSE
@@ -170,10 +169,8 @@ class TestOnASubmittedUse:
         assert outcome(lambda: ask(file, office, record=other)) is NotOfThisFile
         assert not Inquiry.objects.exists()
 
-    def test_a_question_makes_a_page_of_a_step_stale_and_keeps_nothing_back(self, file, office):
-        version = file_version(file)
+    def test_a_question_keeps_nothing_back(self, file, office):
         ask(file, office)
-        assert file_version(file) != version
         steps.confirm_provision(file.outofpurposeuseversions.get(), actor=person(Role.CLERK, provider_of(file)))
         assert settling.accept_proposal(file, actor=office).status == Status.ACCEPTED
         assert inquiries.open_inquiries(file) == 1

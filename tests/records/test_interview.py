@@ -47,7 +47,7 @@ TYPED = {
     "grounds": ["act_law"],
     "ground_law": "地方税法",
 }
-CONNECTION = {"line": "LGWAN", "frequency": "毎日", "boundary": "未確認", "outage": "復旧を待つ"}
+CONNECTION = {"line": "lgwan", "frequency": "daily", "boundary": "unconfirmed", "outage": "wait"}
 
 
 def clerk_of(client, department):
@@ -80,8 +80,12 @@ def answer_all(client, page, seen=None, **given):
         keys += [one.key for one in asked.questions]
         data = {field.name: field.value() or TYPED.get(field.name, "") for field in asked.form}
         data = {name: value for name, value in data.items() if value}
-        data = {one.key: next(iter(one.choices)) for one in asked.choices} | data | {"lock": asked.record.lock}
-        data |= {"cloud": "no", "connects": "no", "takes_questions": "1"} | given
+        data = (
+            {one.key: asked.form.fields[one.key].choices[0][0] for one in asked.choices}
+            | data
+            | {"lock": asked.record.lock}
+        )
+        data |= {"cloud": "no", "connects": "no"} | given
         sent = client.post(address(asked.record, page.context["page"].slug), data)
         assert sent.status_code == 303, sent.context["form"].errors
         page = client.get(sent["Location"])
@@ -152,7 +156,9 @@ def test_a_change_answers_for_last_time_by_a_choice(client, kind):
     proposal = change_of(the_record(decided(kind, **grounds)), purpose="新しい目的")
     clerk_of(client, proposal.department)
     assert "K11" in keyword_warnings(proposal)
-    send(client, the_record(proposal), "further", duty="未確認", verification="その他", verification_other="苦情1件")
+    send(
+        client, the_record(proposal), "further", duty="unconfirmed", verification="other", verification_other="苦情1件"
+    )
     assert "K11" not in keyword_warnings(proposal)
     filing = client.get(reverse("request_approval", args=[proposal.pk])).context["filing"]
     assert "新しい目的" in [line.cell.text for line in filing.shown.lines if line.earlier]
@@ -166,13 +172,13 @@ def test_a_choice_replaces_only_its_own_sentence_and_the_head_sees_them_all(clie
     assert {"K4", "K6"}.isdisjoint(keyword_warnings(record.proposal))
     assert "K2" in keyword_warnings(record.proposal)
     reworded = record.linkage_form.replace("毎日行う", "毎朝行う")
-    send(client, record, "connection", **CONNECTION | {"line": "専用回線"}, linkage_form=reworded)
+    send(client, record, "connection", **CONNECTION | {"line": "dedicated"}, linkage_form=reworded)
     assert record.linkage_form.splitlines()[:3] == [
         "通信は暗号化する。",
         "専用回線により送受信する。",
         "送受信は、毎朝行う。",
     ]
-    page = send(client, record, "connection", **CONNECTION | {"frequency": "毎月"}, linkage_form=record.linkage_form)
+    page = send(client, record, "connection", **CONNECTION | {"frequency": "monthly"}, linkage_form=record.linkage_form)
     assert "以前の内容が残っていないか" in client.get(page["Location"]).text
 
     layout = next(one for one in offered(timezone.localdate()) if one.code == "paper-linkage")
@@ -197,9 +203,9 @@ def test_one_can_stop_half_way_and_resume_but_not_go_on(client):
             ("partner", {"partner_name": "見本社"}, "結合年月日を入力してください。"),
             ("partner", {"linked_on": "R9.2.30", "then": "pause"}, "という日はありません"),
             ("connection", CONNECTION | {"line": ""}, "「未確認」を選択します。"),
-            ("connection", CONNECTION | {"line": "その他"}, "「その他」の内容を入力してください。"),
-            ("handling", {"terms": ["誓約書", "未確認"], "then": "pause"}, "同時には選択できません"),
-            ("handling", {"terms": ["特記事項", "契約や協定はない"], "then": "pause"}, "同時には選択できません"),
+            ("connection", CONNECTION | {"line": "other"}, "「その他」の内容を入力してください。"),
+            ("handling", {"terms": ["oath", "unconfirmed"], "then": "pause"}, "同時には選択できません"),
+            ("handling", {"terms": ["clauses", "no_contract"], "then": "pause"}, "同時には選択できません"),
             ("connection", CONNECTION | {"lock": 0}, "保存"),
         ]:
             refused = send(client, record, slug, **given)

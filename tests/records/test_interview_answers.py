@@ -17,6 +17,7 @@ from records.interview.services import answer_questions
 from records.models import Proposal
 from records.proposals.presenting import sheet_fragment
 from records.proposals.services import drafting, steps
+from records.proposals.services.drafting import remove_record
 from records.review.checks import RULES
 from records.review.checks.running import check_file
 from records.review.services.checks import answer_check
@@ -33,9 +34,14 @@ KNOWN = {"sensitive_data": "no", "number_data": "none"}
 
 
 def answer(record, **given):
+    """Make the choices, and remove any sheet that they bring."""
     answers = {script.questions()[key]: [code] for key, code in given.items()}
     record.refresh_from_db()
+    before = record.proposal.records()
     answer_questions(record, questions=list(answers), values={}, answers=answers, lock=record.lock, actor=SYSTEM)
+    for sheet in record.proposal.records():
+        if sheet not in before:
+            remove_record(sheet, actor=person(Role.CLERK, record.proposal.department))
     record.refresh_from_db()
 
 
@@ -297,7 +303,7 @@ def test_answers_stored_under_their_labels_are_kept_also_after_a_rewording(clien
         "daily",
         "unconfirmed",
     ]
-    send(client, record, "handling", contact="閲覧のみ", terms=["oath", "clauses"], then="pause")
+    send(client, record, "handling", contact="viewing", terms=["oath", "clauses"], then="pause")
     assert record.answers == {
         "line": ["dedicated"],
         "frequency": ["other:daily"],

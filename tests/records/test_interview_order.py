@@ -93,12 +93,11 @@ class TestACloudService:
         assert last_day() == ""
 
 
-def test_the_term_is_asked_without_a_last_day_and_a_released_form_still_sends_it_with_the_dates(client):
+def test_the_term_is_asked_without_a_last_day(client):
     contract = made.the_record(made.draft(OUTSOURCING, period_from="", period_to="", continues_from="R29.4.1"))
     clerk_of(client, contract.proposal.department)
-    assert [*send(client, contract, "terms", **TERMS, takes_questions="1").context["form"].errors] == ["term"]
-    send(client, contract, "partner", **PARTNER, term="one_year")
-    assert send(client, contract, "terms", **TERMS).status_code == 303
+    assert [*send(client, contract, "terms", **TERMS).context["form"].errors] == ["term"]
+    assert send(client, contract, "terms", **TERMS, term="one_year").status_code == 303
     assert contract.answers["term"] == ["one_year"]
 
 
@@ -117,6 +116,8 @@ def test_a_cloud_that_stores_the_data_is_not_offered_to_keep_nothing(client):
     for cloud, is_offered in [("no", True), ("yes", False)]:
         send(client, linkage, "partner", partner_name="見本株式会社", linked_on="R29.4.1", cloud=cloud)
         assert ('value="nothing_kept"' in client.get(address(linkage, "handling")).text) == is_offered
+    refused = send(client, linkage, "handling", erasure="nothing_kept", then="pause")
+    assert [*refused.context["form"].errors] == ["erasure"]
 
 
 def test_a_duplicate_is_named_once_as_soon_as_the_partner_is_known(client):

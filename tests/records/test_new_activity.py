@@ -8,6 +8,7 @@ from history import changes
 from history.errors import DomainError
 from history.writing import SYSTEM
 from organization.models import Role
+from records.filings.links import question_url
 from records.proposals.forms.proposals import AddRecordsForm
 from records.proposals.services import drafting
 from records.proposals.services.settling import accept_proposal
@@ -17,11 +18,11 @@ from records.sheets.kinds import LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, PROVISION
 from registry import services
 from registry.misfits.queries import of_departments
 from registry.models import ActivityVersion
-from tests.editors import record_values
 from tests.file_register.factories import registered_file
 from tests.file_register.test_interview import PURPOSE, send
 from tests.home.dashboards import groups
 from tests.organization.factories import person
+from tests.records.cells import send_cell, served
 from tests.records.factories import (
     LINKAGE_VALUES,
     USE_VALUES,
@@ -31,7 +32,6 @@ from tests.records.factories import (
     proposal_in,
     submitted,
     the_record,
-    token,
 )
 from tests.records.test_comments import signed_in
 from tests.registry.factories import STARTS, activity_draft, form_data, registered_activity
@@ -48,7 +48,8 @@ def button(client, proposal):
 
 
 def start(client, url, proposal, name):
-    assert client.post(url, form_data(name=name, department=proposal.department_id, token=token())).status_code == 303
+    typed = form_data(name=name, department=proposal.department_id)
+    assert client.post(url, served(client.get(url)) | typed).status_code == 303
     return ActivityVersion.objects.latest("pk")
 
 
@@ -88,8 +89,8 @@ def test_only_the_sheets_of_that_name_are_linked_and_an_open_editor_cannot_undo_
     proposal = draft()
     record, clerk = the_record(proposal), signed_in(person(Role.CLERK, proposal.department))
     other = add_sheet(proposal, LINKAGE, activity_name="別の業務")
-    editor = reverse("edit_record", args=[LINKAGE, record.pk])
-    typed = record_values(record)
+    editor = question_url(record, field="activity_name")
+    typed = served(clerk.get(editor))
     version = register(start(clerk, reverse("start_registration", args=[proposal.pk]), proposal, NAME))
     assert clerk.post(editor, typed).status_code == 422
     assert [(one.activity, one.activity_number) for one in proposal.records()] == [
@@ -138,17 +139,16 @@ def test_a_sheet_in_force_is_linked_to_a_namesake_by_the_office_alone():
 def test_names_left_empty_come_from_the_choice_and_the_numbers_and_typed_ones_stay():
     proposal = draft(OUT_OF_PURPOSE)
     clerk = signed_in(person(Role.CLERK, proposal.department))
-    url = reverse("edit_record", args=[OUT_OF_PURPOSE, the_record(proposal).pk])
     own = registered_activity(proposal.department, name="利用する業務", number_as_printed="9003-01")
     other = registered_activity(name="保有する業務", number_as_printed="9004-01")
 
     def saved(**typed):
-        assert clerk.post(url, record_values(the_record(proposal)) | typed).status_code == 303
+        assert send_cell(clerk, the_record(proposal), next(iter(typed)), **typed).status_code == 303
         return the_record(proposal)
 
     empty = dict.fromkeys(("activity_name", "providing_activity_name", "providing_department_name"), "")
-    numbers = {"activity_number": "9003-01", "providing_number": "9004-01"}
-    record = saved(**empty, **numbers, providing_department=other.department_id)
+    saved(activity_number="9003-01", activity_name="")
+    record = saved(providing_department=other.department_id, providing_number="9004-01", **empty)
     assert [getattr(record, name) for name in empty] == [
         own.name,
         other.name,

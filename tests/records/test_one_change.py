@@ -12,7 +12,6 @@ from common.wareki import PartialDate, format_date
 from history.writing import SYSTEM
 from organization.models import Role
 from printing.models import SheetLayout
-from records.contracts.services import renewals
 from records.contracts.services.partners import create_partner
 from records.filings.links import question_url
 from records.filings.services import change_title
@@ -34,6 +33,7 @@ from registry.services import register_activity
 from tests.organization.factories import person
 from tests.records import contracts
 from tests.records import factories as made
+from tests.records.contracts import approve_as_shown
 from tests.records.registers import SOON, Activity, File
 from tests.records.test_filings import CATEGORIES, cell, clerk_of, press
 from tests.registry.factories import registered_activity, submitted_change_of
@@ -212,7 +212,7 @@ def test_an_unchanged_renewal_of_a_migrated_contract_is_no_change_and_asks_for_i
     department = made.section("収納課")
     contracts.contract(department, "見本の委託")
     batch = contracts.requested(department, person(Role.CLERK, department))
-    renewals.approve_renewal(batch, actor=person(Role.HEAD, department))
+    approve_as_shown(batch, actor=person(Role.HEAD, department))
     renewal = OutsourcingVersion.objects.get(valid_from=contracts.NEXT)
     assert ("（変更" in printed(renewal), f"{format_date(contracts.NEXT)}以降継続" in printed(renewal)) == (False, True)
     assert "（更新 当初の開始 令和" in printed(renewal)

@@ -32,7 +32,7 @@ from tests.file_register.factories import registered_file
 from tests.home.dashboards import groups
 from tests.organization.factories import person
 from tests.records import factories as made
-from tests.records.contracts import LAST, NEXT, TODAY, contract, requested
+from tests.records.contracts import LAST, NEXT, TODAY, approve_as_shown, contract, requested
 from tests.records.factories import section, the_record, token
 from tests.records.test_comments import signed_in
 from tests.registry.factories import registered_activity, submitted_activity
@@ -95,7 +95,7 @@ def owner(record):
 def test_the_contract_that_an_undone_renewal_revives_is_the_new_departments(ward, monkeypatch):
     earlier, head = contract(ward.old, "移管する委託", business=ward.business), person(Role.HEAD, ward.old)
     staying = contract(ward.old, "業務のない委託")
-    batch = renewals.approve_renewal(requested(ward.old, ward.giver), actor=head)
+    batch = approve_as_shown(requested(ward.old, ward.giver), actor=head)
     move(ward, on=NEXT)
     assert who_may(ward, "end_record", earlier) == ["giver"]
     then = timezone.now() + (NEXT - TODAY) + timedelta(days=9)

@@ -149,7 +149,7 @@ def test_what_was_typed_is_given_back_when_a_colleague_has_handed_the_file_in(cl
     assert answer.status_code == 409
     assert "打ち終えた" in answer.text
     assert client.post(address("autosave_paper", paper), TYPED).status_code == 409
-    assert client.get(address("edit_paper", paper)).status_code == 403
+    assert client.get(address("edit_paper", paper)).status_code == 409
     assert client.get(address("view_paper", paper)).status_code == 200
 
 
@@ -168,7 +168,7 @@ def test_the_office_reads_a_submitted_paper_and_does_not_write_it(client, paper)
     )
     client.force_login(person(Role.OFFICE))
     assert client.get(address("view_paper", paper)).status_code == 200
-    assert client.get(address("edit_paper", paper)).status_code == 403
+    assert client.get(address("edit_paper", paper)).status_code == 409
 
 
 def test_a_paper_taken_out_is_gone_from_the_file_and_told_in_its_history(client, clerk, paper):

@@ -7,13 +7,12 @@ from django.urls import reverse
 
 from history.writing import SYSTEM
 from organization.models import Role
-from records.models import ReviewComment
+from records.filings.links import question_url
 from records.proposals.services import drafting, steps
 from records.sheets.kinds import LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, PROVISION
-from tests.editors import record_values
 from tests.organization.factories import person
 from tests.records.cast import REASON
-from tests.records.factories import add_sheet, decided, draft, provider_of, submitted, the_record
+from tests.records.factories import add_sheet, decided, draft, provider_of, the_record
 from tests.records.test_comments import signed_in
 from tests.registry.factories import registered_activity
 from web.steps import current
@@ -31,10 +30,6 @@ def next_step(client, proposal):
     step = current(page.context["steps"])
     assert page.text.count("btn-p") == bool(step)
     return step and step.button.label
-
-
-def editor(record, kind):
-    return reverse("edit_record", args=[kind, record.pk])
 
 
 def test_each_role_has_the_primary_button_in_its_turn():
@@ -62,23 +57,18 @@ def test_each_role_has_the_primary_button_in_its_turn():
     assert next_step(people[0], proposal) == "承認依頼"
 
 
-def test_an_unfinished_sheet_is_saved_but_leads_no_further_and_names_its_fields_by_their_labels():
+def test_an_unfinished_sheet_leads_no_further_and_names_its_fields_by_their_labels():
     proposal = draft(OUTSOURCING, purpose="")
-    clerk, url = own(Role.CLERK, proposal), editor(the_record(proposal), OUTSOURCING)
+    clerk = own(Role.CLERK, proposal)
     assert next_step(clerk, proposal) == "記録票を入力"
     request = clerk.get(reverse("request_approval", args=[proposal.pk]))
-    asking = url.replace("/edit/", "/cell/?field=purpose")
+    asking = question_url(the_record(proposal), field="purpose")
     assert (request.context["obstacle"].remedy.url, "「委託理由」" in request.text) == (asking, True)
-    typed = record_values(the_record(proposal)) | {"work": "入力した内容", "then": "next"}
-    assert (clerk.post(url, typed)["Location"], the_record(proposal).work) == (url, "入力した内容")
-    assert "入力してください：委託理由" in clerk.get(proposal.get_absolute_url()).text
-    for then, goal in {"/proposals/": "/proposals/", "//example.org/": url}.items():
-        assert clerk.post(url, typed | {"then": then, "lock": the_record(proposal).lock})["Location"] == goal
+    assert "未入力：委託理由" in clerk.get(proposal.get_absolute_url()).text
 
 
 def test_the_contract_is_asked_for_after_the_acceptance_and_only_where_it_is_empty():
     new = draft(OUTSOURCING)
-    assert 'name="return_certificate_on"' not in own(Role.CLERK, new).get(editor(the_record(new), OUTSOURCING)).text
     proposal = decided(OUTSOURCING)
     record, clerk = the_record(proposal), own(Role.CLERK, proposal)
     url = reverse("record_contract", args=[OUTSOURCING, record.pk])
@@ -89,19 +79,12 @@ def test_the_contract_is_asked_for_after_the_acceptance_and_only_where_it_is_emp
     assert clerk.post(url, {"lock": record.lock, "contract_number": "契約第5号"}).status_code == 303
     end = {"lock": the_record(proposal).lock, "return_certificate_on": "R5.4.10", "contract_number": "別の番号"}
     assert clerk.post(url, end).status_code == 422
-    assert clerk.post(f"{url}?stage=end", end).status_code == 303
+    assert clerk.post(f"{url}?stage=end", end).status_code == 422
+    assert clerk.post(f"{url}?stage=end", end | {"is_early": "on"}).status_code == 303
     record.refresh_from_db()
     assert (record.contract_number, record.return_certificate_on.text) == ("契約第5号", "R5.4.10")
     linkage = add_sheet(new, LINKAGE)
     assert own(Role.CLERK, new).get(reverse("record_contract", args=[LINKAGE, linkage.pk])).status_code == 403
-
-
-def test_a_comment_at_one_field_leaves_those_at_the_others():
-    proposal, office = submitted(), signed_in(person(Role.OFFICE))
-    url = f"{reverse('comment_on_proposal', args=[proposal.pk])}?part=1"
-    for name in ("purpose", "responsible"):
-        office.post(f"{url}&box={name}", {name: "確認してください。"})
-    assert list(ReviewComment.objects.exclude(text="").values_list("field", flat=True)) == ["purpose", "responsible"]
 
 
 def test_a_record_links_to_the_impact_list_of_its_own_partner():

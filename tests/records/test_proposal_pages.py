@@ -9,7 +9,6 @@ from history.writing import SYSTEM
 from organization.models import Role
 from records.models import LinkageVersion, Proposal
 from records.proposals.services import drafting, steps
-from records.proposals.services.locks import file_version
 from records.sheets.kinds import LINKAGE, OUT_OF_PURPOSE
 from tests.markup import unindented
 from tests.organization.factories import person
@@ -67,7 +66,7 @@ class TestADraft:
         third = add_sheet(proposal, LINKAGE, activity_name="やめた業務")
         clerk = person(Role.CLERK, proposal.department)
         send(client, clerk, "remove_record", LINKAGE, third.pk)
-        send(client, clerk, "request_approval", proposal.pk, version=file_version(proposal))
+        send(client, clerk, "request_approval", proposal.pk)
         approval, removal, *_ = page(client, clerk, "proposal_history", proposal.pk).context["entries"]
         first = proposal.records()[0]
         assert approval.subject == f"案件、1枚目の電算結合「{first}」、2枚目の電算結合「{second}」"

@@ -31,7 +31,7 @@ def test_a_linkage_and_its_contract_are_offered_together_without_unfolding(clien
     assert html.fromstring(page.text).xpath(ticks) == [companion]
 
 
-def test_after_not_included_no_sensitive_item_is_asked_about_but_a_released_answer_is_kept(client):
+def test_after_not_included_no_sensitive_item_is_asked_about(client):
     record = drafted(client, LINKAGE, provided_items="氏名、病歴", received_items="なし", sensitive_data="no")
     assert client.get(address(record, "further")).status_code == 303
     made.edited(record, provided_items="氏名、病歴、備考")
@@ -40,7 +40,7 @@ def test_after_not_included_no_sensitive_item_is_asked_about_but_a_released_answ
     record.refresh_from_db()
     made.edited(record, provided_items="氏名、病歴")
     send(client, record, "further", restriction="restricted")
-    assert record.answers["restriction"] == ["restricted"]
+    assert "restriction" not in record.answers
 
 
 def test_a_contract_without_a_system_settles_logs_and_outages_and_prints_nothing_of_them(client):

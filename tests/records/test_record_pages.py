@@ -10,6 +10,7 @@ from django.urls import reverse
 from history.writing import SYSTEM
 from organization.models import Role
 from printing.models import SheetLayout
+from records.filings.links import question_url
 from records.models import LinkageVersion, Proposal
 from records.sheets.kinds import KINDS, LINKAGE, OUT_OF_PURPOSE
 from tests.organization.factories import person
@@ -28,6 +29,7 @@ from tests.records.factories import (
 from tests.wards import shared
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("module_layouts")]
+CHANGE = {"purpose": "別の目的", "starts_on": "R9.4.1", "reason": "目的の変更"}
 
 
 def text_of(pdf: bytes, folder) -> str:
@@ -83,9 +85,9 @@ class TestADecidedLinkage:
         old = record
         clerk = person(Role.CLERK, old.proposal.department)
         client.force_login(clerk)
-        typed = {"title": "相手方の変更", "reason": "相手方の変更", "token": uuid.UUID(int=3)}
+        typed = CHANGE | {"lock": old.lock, "token": uuid.UUID(int=3)}
         for _ in range(2):
-            assert client.post(reverse("revise_record", args=[LINKAGE, old.pk]), typed).status_code == 303
+            assert client.post(question_url(old, field="purpose"), typed).status_code == 303
         assert Proposal.objects.count() == 2
         new = LinkageVersion.objects.get(replaces=old)
         assert (new.council_date, new.consultation_number) == (old.council_date, old.consultation_number)
@@ -95,8 +97,8 @@ class TestADecidedLinkage:
         old = record
         change_of(old)
         client.force_login(person(Role.CLERK, old.proposal.department))
-        typed = {"title": "もう一つの変更", "reason": "理由", "token": uuid.UUID(int=4)}
-        answer = client.post(reverse("revise_record", args=[LINKAGE, old.pk]), typed)
+        typed = CHANGE | {"lock": old.lock, "token": uuid.UUID(int=4)}
+        answer = client.post(question_url(old, field="purpose"), typed)
         assert answer.status_code == 422
         assert "手続中の変更があります" in answer.text
 

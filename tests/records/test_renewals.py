@@ -32,7 +32,7 @@ from registry.transfers.services import transfer_activity
 from tests.home.dashboards import groups
 from tests.organization.factories import person
 from tests.organization.one_officer import choose_one_officer
-from tests.records.contracts import LAST, NEXT, TODAY, contract, marked, requested
+from tests.records.contracts import LAST, NEXT, TODAY, approve_as_shown, contract, marked, requested
 from tests.records.factories import section, token
 from tests.registry.factories import registered_activity
 from tests.seeds import seed_layouts
@@ -118,8 +118,8 @@ def test_the_unchanged_take_effect_together_and_an_undo_restores_the_register(wa
     batch = requested(ward.own, ward.clerk, {ward.third: ""})
     for actor in (ward.clerk, ward.office, person(Role.HEAD, ward.other)):
         with refused(NotPermitted):
-            renewals.approve_renewal(batch, actor=actor)
-    renewals.approve_renewal(batch, actor=ward.head)
+            approve_as_shown(batch, actor=actor)
+    approve_as_shown(batch, actor=ward.head)
 
     endless, yearly = successor(ward.endless), successor(ward.yearly)
     assert (endless.proposal, endless.proposal.status) == (yearly.proposal, "notified")
@@ -130,7 +130,7 @@ def test_the_unchanged_take_effect_together_and_an_undo_restores_the_register(wa
     assert Notice.objects.filter(user=ward.office, text__contains="そのまま更新2件").exists()
     assert due(ward.own) == [ward.third]
     with refused(NotPermitted):
-        renewals.approve_renewal(batch, actor=ward.head)
+        approve_as_shown(batch, actor=ward.head)
 
     with rolled_back():
         amending.revise_record(endless, title="変更", reason=WHY, token=token(), actor=ward.clerk)
@@ -161,7 +161,7 @@ def test_the_only_officer_renews_with_a_decision_on_paper(ward):
 
 
 def test_one_renewed_contract_is_undone_by_itself_and_can_end_early(ward, client):
-    batch = renewals.approve_renewal(requested(ward.own, ward.clerk), actor=ward.head)
+    batch = approve_as_shown(requested(ward.own, ward.clerk), actor=ward.head)
     client.force_login(ward.head)
     page = client.get(successor(ward.endless).proposal.get_absolute_url()).text
     assert ("年度更新は、課長の承認で届出済になります。" in page, "受理したため" in page) == (True, False)
@@ -178,7 +178,7 @@ def test_the_next_sheet_has_the_section_of_its_first_day_and_answers_given_since
     new = NewDepartment("納税課", ward.own.parent, "納税課長")
     reorganize([ward.own], [new], on=NEXT, actor=SYSTEM, reason="改称")
     ward.own.refresh_from_db()
-    renewals.approve_renewal(requested(ward.own, ward.clerk), actor=ward.head)
+    approve_as_shown(requested(ward.own, ward.clerk), actor=ward.head)
     running = OutsourcingVersion.objects.get(pk=ward.endless.pk)
     confirm_data_categories(running, sensitive_data="yes", number_data="", lock=running.lock, actor=ward.clerk)
     coming = successor(ward.endless)
@@ -196,7 +196,7 @@ def test_days_without_a_year_are_those_of_the_next_contract(ward):
 
 def test_the_others_become_proposals_or_run_out(ward):
     batch = requested(ward.own, ward.clerk, {ward.endless: "end", ward.yearly: "end", ward.third: "change"})
-    renewals.approve_renewal(batch, actor=ward.head)
+    approve_as_shown(batch, actor=ward.head)
     end, change = successor(ward.endless), successor(ward.third)
     assert (end.ends_on, end.proposal.status, end.route) == (LAST, "submitted", "notification")
     assert (change.status, change.continues_from.start, change.proposal.written_by) == ("draft", NEXT, ward.clerk)
@@ -211,7 +211,7 @@ def test_the_others_become_proposals_or_run_out(ward):
 
 def test_a_contract_that_goes_on_with_one_more_item_takes_that_cell(client, ward):
     seed_layouts(SYSTEM)
-    renewals.approve_renewal(requested(ward.own, ward.clerk, {ward.third: "change"}), actor=ward.head)
+    approve_as_shown(requested(ward.own, ward.clerk, {ward.third: "change"}), actor=ward.head)
     change = successor(ward.third)
     client.force_login(ward.clerk)
     sheet = client.get(client.get(reverse("resume_proposal", args=[change.proposal_id]))["Location"])
@@ -243,7 +243,7 @@ def test_what_happened_since_the_request_is_shown_and_left_out(client, ward):
     with rolled_back():
         amending.revise_record(ward.endless, title="変更", reason=WHY, token=token(), actor=ward.clerk)
         with refused(DomainError, "承認できる契約がありません"):
-            renewals.approve_renewal(batch, actor=ward.head)
+            approve_as_shown(batch, actor=ward.head)
     client.post(approve, {"version": again.context["version"]})
     assert "対象外2件" in client.get(page).text
     assert (successor(ward.endless).valid_from, due(ward.own), due(ward.other)) == (NEXT, [], [ward.third])
@@ -252,7 +252,7 @@ def test_what_happened_since_the_request_is_shown_and_left_out(client, ward):
 def test_a_successor_of_the_department_approves_under_its_own_name(ward):
     batch = requested(ward.own, ward.clerk)
     reorganize([ward.own], [ward.other], on=TODAY, reason=WHY, actor=SYSTEM)
-    renewals.approve_renewal(batch, actor=User.objects.get(pk=person(Role.HEAD, ward.other).pk))
+    approve_as_shown(batch, actor=User.objects.get(pk=person(Role.HEAD, ward.other).pk))
     record = successor(ward.endless)
     assert (record.owner, record.department_name) == (ward.other, ward.other.full_name)
 

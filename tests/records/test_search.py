@@ -202,7 +202,7 @@ def test_one_page_shows_hits_of_all_kinds_within_nine_statements(client):
         draft(kind, department=department, purpose="税の共通語のため")
     proposal = draft(department=department)
     clerk = person(Role.CLERK, department)
-    drafting.edit_proposal(proposal, title="税の共通語の案件", lock=proposal.lock, actor=clerk)
+    drafting.edit_proposal(proposal, title="税の共通語の案件", filing_reason="", lock=proposal.lock, actor=clerk)
     client.force_login(clerk)
     address = f"{reverse('search')}?q=共通語"
     shown = client.get(address).context["results"]

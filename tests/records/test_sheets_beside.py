@@ -6,15 +6,15 @@ from django.urls import reverse
 
 from history.writing import SYSTEM
 from organization.models import Role
+from records.filings.links import question_url
+from records.interview.cells import question_of
+from records.interview.services import answer_questions
 from records.interview.steps import steps_of
-from records.models import RecordVersion
-from records.proposals.services import drafting, steps
+from records.proposals.services import steps
 from records.register.services.amending import revise_record
 from records.register.services.errata import columns_of
 from records.sheets.fields import Owner
-from records.sheets.forms.by_kind import FORMS
 from records.sheets.kinds import KINDS, LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, kind_of
-from tests.editors import record_values
 from tests.organization.factories import person
 from tests.records.factories import (
     UNDER_THE_ACT,
@@ -27,9 +27,11 @@ from tests.records.factories import (
     token,
 )
 from tests.registry.factories import registered_activity
+from tests.writes import trail_breaks
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("module_layouts")]
 OTHER_ACTIVITY = "見本の別の業務"
+CATEGORIES = {"sensitive_data": "no", "number_data": "none"}
 CHANGED = "保存に伴い、つぎの内容も変更しました："
 
 
@@ -42,12 +44,9 @@ def question_page(record, slug):
 
 
 def send(client, url, **typed):
-    """The page as it opens, or all fields of a record, with `typed`; returns the messages of the next one."""
-    if isinstance(url, RecordVersion):
-        url, opened = reverse("edit_record", args=[kind_of(url), url.pk]), record_values(url)
-    else:
-        form = client.get(url).context["form"]
-        opened = {one.name: one.value() for one in form if one.value() not in (None, False) or one.name == "lock"}
+    """Send the page as it opens, with `typed`; returns the messages of the next one."""
+    form = client.get(url).context["form"]
+    opened = {one.name: one.value() for one in form if one.value() not in (None, False) or one.name == "lock"}
     response = client.post(url, opened | typed)
     assert response.status_code == 303, response.context["form"].errors
     return "".join(map(str, get_messages(response.wsgi_request)))
@@ -67,21 +66,24 @@ def two_uses():
     return the_record(proposal), add_sheet(proposal, OUT_OF_PURPOSE, **values)
 
 
-def second_provider():
-    return {
-        "providing_department": section("税務課").pk,
-        "providing_number": "1309-14",
-        "providing_activity_name": "見本の課税業務",
-        "kinds": ["other"],
-        "kinds_other": "所得、滞納の有無",
-    }
+def provider_cell(record):
+    return question_url(record, field="providing_department")
 
 
-@pytest.mark.parametrize("tick", [{}, {"same_for_all": "on"}], ids=["as it opens", "ticked"])
-def test_a_second_providing_department_leaves_the_first_sheet_alone(client, tick):
+def kinds_cell(record):
+    return question_url(record, field="kinds")
+
+
+def name_second_provider(client, record):
+    provider = {"providing_number": "1309-14", "providing_activity_name": "見本の課税業務"}
+    said = send(client, provider_cell(record), providing_department=section("税務課").pk, **provider)
+    return said + send(client, kinds_cell(record), kinds=["other"], kinds_other="所得、滞納の有無", **CATEGORIES)
+
+
+def test_a_second_providing_department_leaves_the_first_sheet_alone(client):
     first, second = two_uses()
     sign_in(client, first)
-    said = send(client, second, **second_provider(), **tick)
+    said = name_second_provider(client, second)
     assert (columns_of(stored(first)), stored(first).lock) == (columns_of(first), first.lock)
     assert (stored(second).providing_department.name, CHANGED in said) == ("税務課", False)
 
@@ -95,9 +97,9 @@ def test_a_second_provider_replaces_the_copied_link_to_an_activity_without_a_num
     values = UNDER_THE_ACT[OUT_OF_PURPOSE.code] | provider | {"providing_activity": one.activity}
     second = add_sheet(draft(OUT_OF_PURPOSE, **values), OUT_OF_PURPOSE, **values)
     sign_in(client, second)
-    send(client, second, providing_activity_name="戸籍の業務")
+    send(client, provider_cell(second), providing_activity_name="戸籍の業務")
     assert stored(second).providing_activity == one.activity  # other words for the same activity
-    send(client, second, providing_department=tax.pk, providing_activity_name="見本の課税業務")
+    send(client, provider_cell(second), providing_department=tax.pk, providing_activity_name="見本の課税業務")
     assert [use.providing_activity for use in second.proposal.records()] == [one.activity, other]
     steps.request_approval(second.proposal, actor=SYSTEM)
 
@@ -105,28 +107,17 @@ def test_a_second_provider_replaces_the_copied_link_to_an_activity_without_a_num
 def test_an_item_that_one_of_two_providers_declines_is_dropped_from_its_sheet_alone(client):
     first, second = two_uses()
     sign_in(client, first)
-    send(client, second, **second_provider())
+    name_second_provider(client, second)
     steps.approve_proposal(steps.request_approval(first.proposal, actor=SYSTEM), actor=SYSTEM)
     steps.confirm_provision(first, actor=SYSTEM)
     provider = person(Role.HEAD, stored(second).providing_department)
     steps.object_to_provision(second, reason="滞納の有無は提供できません。", actor=provider)
     steps.return_proposal(first.proposal, reason="項目を減らしてください。", actor=person(Role.OFFICE))
-    send(client, second, kinds_other="所得")
+    send(client, kinds_cell(second), kinds_other="所得", **CATEGORIES)
     assert [(one.kinds, one.kinds_other) for one in first.proposal.records()] == [
         (["family_register"], ""),
         (["other"], "所得"),
     ]
-
-
-def test_a_differing_value_is_overwritten_only_after_a_tick_and_the_sheet_is_named(client):
-    first = the_record(draft())
-    second = add_sheet(first.proposal, LINKAGE, activity_name=OTHER_ACTIVITY)
-    sign_in(client, first)
-    name = f"2枚目の電算結合記録票「{OTHER_ACTIVITY}」（電算結合の目的）"
-    assert CHANGED not in send(client, first, purpose="新しい目的")
-    assert stored(second).purpose == second.purpose
-    assert CHANGED + name in send(client, first, same_for_all="on")
-    assert stored(second).purpose == "新しい目的"
 
 
 @pytest.mark.parametrize("code", KINDS)
@@ -135,11 +126,10 @@ def test_a_counterpart_is_never_replaced_nor_what_belongs_to_it(code):
     assert {*kind.counterpart} <= {*kind.owned_by(Owner.COUNTERPART)} <= {*kind.shared_fields}
     first = the_record(draft(kind))
     second = add_sheet(first.proposal, kind, activity_name=OTHER_ACTIVITY)
-    values = {kind.counterpart[-1]: "見本の別の相手", "sensitive_data": "yes", "purpose": "共通の目的"}
-    drafting.edit_record(first, values=values, lock=first.lock, actor=SYSTEM, same_for_all=True)
-    assert columns_of(stored(second)) == columns_of(second) | {"purpose": "共通の目的"}
-    form = FORMS[code](instance=first, siblings={2: second})
-    assert (form.visible_fields()[0].name, bool(form["same_for_all"].value())) == ("same_for_all", False)
+    values = {kind.counterpart[-1]: "見本の別の相手", "sensitive_data": "yes"}
+    asked = [question_of(first, name) for name in values]
+    answer_questions(first, questions=asked, values=values, answers={}, lock=first.lock, actor=SYSTEM)
+    assert columns_of(stored(second)) == columns_of(second)
 
 
 def test_the_interview_asks_a_second_sheet_of_one_activity_for_itself(client):
@@ -159,7 +149,7 @@ def test_the_interview_names_the_sheets_that_follow_and_can_leave_them_alone(cli
     url, name = question_page(first, "purpose"), f"2枚目の電算結合記録票「{OTHER_ACTIVITY}」"
     assert f"{name}にも反映します" in client.get(url).text
     assert send(client, url, purpose="共通の目的") == ""
-    assert CHANGED not in send(client, url, purpose="1枚目の目的", alone="on")
+    assert CHANGED not in send(client, url, purpose="1枚目の目的", alone="purpose")
     assert (stored(second).purpose, stored(second).activity_name) == ("共通の目的", OTHER_ACTIVITY)
     send(client, question_page(first, "partner"), partner_name="見本の別の会社", linked_on="令和4年7月")
     assert (stored(second).partner_name, stored(second).linked_on) == (second.partner_name, second.linked_on)
@@ -182,3 +172,11 @@ def test_a_correction_names_the_change_under_way_that_it_is_carried_into(client)
     url = reverse("correct_record", args=[LINKAGE, record.pk])
     said = send(client, url, partner_address="見本市1-2-3", reason="誤記のため")
     assert f"{CHANGED}手続中の案件「見本の変更」の電算結合記録票" in said
+
+
+def test_a_shared_answer_is_saved_on_all_sheets_or_none():
+    first = the_record(draft())
+    add_sheet(first.proposal, LINKAGE, activity_name=OTHER_ACTIVITY)
+    page = {"questions": [question_of(first, "purpose")], "values": {"purpose": "同じ"}, "answers": {}}
+    with trail_breaks(after=1):
+        answer_questions(first, **page, lock=first.lock, actor=SYSTEM)

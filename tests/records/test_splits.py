@@ -18,7 +18,6 @@ from organization.models import Assignment, OrganizationChange, Role
 from organization.moves.cancellations import cancel_change
 from organization.reorganizing import NewDepartment, reorganize
 from records import upgrading
-from records.contracts.services import renewals
 from records.contracts.yearly_contracts import marked_lines, open_batch
 from records.importing.businesses import Business
 from records.models import RenewalBatch
@@ -45,6 +44,7 @@ from tests.home.dashboards import groups
 from tests.organization.factories import DepartmentFactory, person
 from tests.records import contracts
 from tests.records import factories as made
+from tests.records.contracts import approve_as_shown
 from tests.records.test_comments import signed_in
 from tests.registry.factories import change_of, registered_activity, submitted_activity
 from tests.seeds import seed_layouts
@@ -300,4 +300,4 @@ def test_each_half_goes_on_with_its_own_lines_of_an_open_renewal(ward, has_loose
     with nothing_written():
         follow_splits(TODAY)
     for head, batch in zip(heads, batches, strict=True):
-        assert all(line.proposal for line in marked_lines(renewals.approve_renewal(batch, actor=head)))
+        assert all(line.proposal for line in marked_lines(approve_as_shown(batch, actor=head)))

@@ -1,18 +1,21 @@
 """案件の歩みのページ: each step asks what it needs, refuses in words, and leads back to the file."""
 
 from datetime import date
+from functools import partial
 
 import pytest
 from django.urls import reverse
+from lxml import html
 
 from history.writing import SYSTEM
 from organization.models import Role
-from records.models import OutOfPurposeUseVersion, Proposal
+from records.models import OutOfPurposeUseVersion
+from records.papers.services.papers import remove_paper
 from records.proposals.services import drafting, steps
-from records.proposals.services.locks import file_version
 from records.review.comparing import between
 from records.sheets.kinds import OUT_OF_PURPOSE, OUTSOURCING
 from records.states import Status
+from tests.ending import end_transaction
 from tests.organization.factories import person
 from tests.records.factories import (
     change_of,
@@ -25,27 +28,19 @@ from tests.records.factories import (
     the_record,
     token,
 )
+from tests.records.paper_factories import paper_draft
 from tests.visiting import Visitor
 from tests.wards import shared
 from tests.writes import rolled_back
+from web.page_versions import FIELD
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("module_layouts")]
-
-
-def take(client, step, pk, **typed):
-    """Open the step's page and send it, as a person does."""
-    address = reverse(step, args=[pk])
-    hidden = {"version": client.get(address).context["form"]["version"].value()}
-    return client.post(address, hidden | typed)
 
 
 REASON = {"reason": "目的の書き方を直してください。"}
 
 
 def send(client, name, row, typed=None):
-    """What the browser sends from the page of the step as it was just opened."""
-    proposal = row if isinstance(row, Proposal) else row.proposal
-    typed = {"version": file_version(proposal)} | (typed or {})
     return client.post(reverse(name, args=[row.pk]), typed)
 
 
@@ -53,7 +48,6 @@ DECISION = {"council_date": "R4.2.1", "consultation_number": "5"}
 STEPS = [
     ("request_approval", "draft", Role.CLERK, {}, Status.AWAITING_HEAD),
     ("approve_proposal", "awaiting_head", Role.HEAD, {}, Status.SUBMITTED),
-    ("send_back_proposal", "awaiting_head", Role.HEAD, REASON, Status.DRAFT),
     ("return_proposal", "submitted", Role.OFFICE, REASON, Status.DRAFT),
     ("withdraw_proposal", "submitted", Role.CLERK, REASON, Status.WITHDRAWN),
     ("decide_proposal", "accepted", Role.OFFICE, DECISION, Status.DECIDED),
@@ -79,7 +73,7 @@ def test_a_step_shows_the_sheets_that_it_is_about_is_taken_and_leads_back_to_the
     assert proposal.status == state
 
 
-@pytest.mark.parametrize("step", ["send_back_proposal", "return_proposal", "withdraw_proposal"])
+@pytest.mark.parametrize("step", ["return_proposal", "withdraw_proposal"])
 def test_a_reason_of_blanks_is_refused_beside_the_field(client, step, files):
     before, role = {name: (before, role) for name, before, role, *_ in STEPS}[step]
     proposal = files[before]
@@ -126,7 +120,7 @@ def test_under_the_act_the_office_chooses_the_route_of_each_sheet(client, files)
     proposal = steps.approve_proposal(files["awaiting_head"], actor=SYSTEM, on=date(2023, 4, 3))
     record = the_record(proposal)
     client.force_login(person(Role.OFFICE))
-    take(client, "accept_proposal", proposal.pk, **{f"route_linkageversion_{record.pk}": "report"})
+    send(client, "accept_proposal", proposal, {f"route_linkageversion_{record.pk}": "report"})
     record.refresh_from_db()
     assert (record.status, record.route, record.valid_from) == ("accepted", "report", date(2022, 6, 1))
 
@@ -136,7 +130,7 @@ def test_a_number_is_taken_in_any_spelling_and_kept_as_figures(client, files):
     client.force_login(person(Role.OFFICE))
     for typed, kept in [("26", "26"), ("第２６号", "26"), (" 諮問第5号 ", "5")]:
         with rolled_back(typed):
-            take(client, "decide_proposal", proposal.pk, council_date="R4.2.1", consultation_number=typed)
+            send(client, "decide_proposal", proposal, {"council_date": "R4.2.1", "consultation_number": typed})
             assert the_record(proposal).consultation_number == kept
 
 
@@ -145,7 +139,7 @@ def test_a_day_on_which_the_council_cannot_have_met_is_refused(client, files):
     client.force_login(person(Role.OFFICE))
     for day, message in [("R99.2.1", "本日より後の日"), ("平成12年4月1日", "提出日（令和4年1月24日）より前")]:
         with rolled_back(day):
-            answer = take(client, "decide_proposal", proposal.pk, council_date=day, consultation_number="5")
+            answer = send(client, "decide_proposal", proposal, {"council_date": day, "consultation_number": "5"})
             assert answer.status_code == 422
             assert message in answer.text
             assert day in answer.text
@@ -154,7 +148,7 @@ def test_a_day_on_which_the_council_cannot_have_met_is_refused(client, files):
 def test_what_is_no_number_is_refused(client, files):
     proposal = files["accepted"]
     client.force_login(person(Role.OFFICE))
-    answer = take(client, "decide_proposal", proposal.pk, council_date="R4.2.1", consultation_number="abc")
+    answer = send(client, "decide_proposal", proposal, {"council_date": "R4.2.1", "consultation_number": "abc"})
     assert answer.status_code == 422
     assert "諮問番号は数字のみ入力してください" in answer.text
 
@@ -181,11 +175,6 @@ class TestASubmittedUse:
         send(client, "object_to_provision", use, {"reason": "対象者が広すぎます。"})
         client.force_login(person(Role.OFFICE))
         assert "対象者が広すぎます。" in client.get(reverse("view_proposal", args=[proposal.pk])).text
-
-    def test_an_answer_of_the_provider_raises_the_version_of_the_file(self, proposal):
-        before = file_version(proposal)
-        steps.confirm_provision(the_record(proposal), actor=person(Role.HEAD, provider_of(proposal)))
-        assert file_version(proposal) != before
 
 
 def test_a_report_leaves_the_line_of_the_council_empty(client):
@@ -235,40 +224,51 @@ def test_a_stranger_finds_no_such_file(client, step, before, role, typed, state,
     assert proposal.status == before
 
 
+def version_on(response):
+    return {FIELD: html.fromstring(response.text).get_element_by_id("review").fields[FIELD]}
+
+
 def test_a_head_does_not_approve_what_was_changed_after_the_page_was_opened(client, files):
     proposal = files["awaiting_head"]
     head, clerk = person(Role.HEAD, proposal.department), person(Role.CLERK, proposal.department)
     client.force_login(head)
-    seen = {"version": file_version(proposal)}
-    assert f'value="{seen["version"]}"' in client.get(reverse("approve_proposal", args=[proposal.pk])).text
+    end_transaction()
+    seen = version_on(client.get(reverse("approve_proposal", args=[proposal.pk])))
     steps.send_back_proposal(proposal, reason="直してください", actor=head)
     record = the_record(proposal)
     drafting.edit_record(record, values={"purpose": "あとから変えた目的"}, lock=record.lock, actor=clerk)
     steps.request_approval(proposal, actor=clerk)
+    end_transaction()
     answer = send(client, "approve_proposal", proposal, seen)
     proposal.refresh_from_db()
     assert (answer.status_code, proposal.status) == (409, Status.AWAITING_HEAD)
-    assert "この画面を開いた後に、案件の内容が変更されました" in answer.text
+    assert "この画面を開いた後に" in answer.text
     assert "あとから変えた目的" in answer.text
     assert reverse("view_proposal", args=[proposal.pk]) in answer.text
-    assert f'value="{file_version(proposal)}"' in answer.text
-    assert send(client, "approve_proposal", proposal).status_code == 303
+    assert send(client, "approve_proposal", proposal, version_on(answer)).status_code == 303
 
 
-def test_every_write_to_a_file_or_its_sheets_raises_its_version(files):
-    proposal = files["draft"]
+def test_a_write_to_any_part_of_a_file_outdates_the_page_of_its_step(client):
+    paper = paper_draft()
+    proposal = paper.proposal
+    record = the_record(proposal)
     clerk = person(Role.CLERK, proposal.department)
-    seen = [file_version(proposal)]
-    (added,) = drafting.add_records(proposal, kind=OUT_OF_PURPOSE, activities=[], token=token(), actor=clerk)
-    seen.append(file_version(proposal))
-    drafting.edit_record(added, values={"purpose": "目的"}, lock=0, actor=clerk)
-    seen.append(file_version(proposal))
-    drafting.remove_record(added, actor=clerk)
-    seen.append(file_version(proposal))
-    drafting.edit_proposal(proposal, title="別の件名", lock=0, actor=clerk)
-    seen.append(file_version(proposal))
-    steps.request_approval(proposal, actor=clerk)
-    assert len({*seen, file_version(proposal)}) == 6
+    client.force_login(clerk)
+    end_transaction()
+    seen = version_on(client.get(reverse("request_approval", args=[proposal.pk])))
+    for number, write in enumerate(
+        [
+            partial(drafting.add_records, proposal, kind=OUT_OF_PURPOSE, activities=[], token=token()),
+            partial(drafting.edit_record, record, values={"purpose": "目的"}, lock=record.lock),
+            partial(drafting.remove_record, record),
+            partial(drafting.edit_proposal, proposal, title="別の件名", filing_reason="", lock=proposal.lock),
+            partial(remove_paper, paper),
+        ]
+    ):
+        with rolled_back(number):
+            write(actor=clerk)
+            end_transaction()
+            assert send(client, "request_approval", proposal, seen).status_code == 409
 
 
 def test_a_reason_ends_at_two_thousand_characters(client, files):
@@ -336,5 +336,6 @@ def test_all_see_the_same_findings_and_a_reviewer_copies_one_into_a_comment(clie
     assert findings(Role.HEAD, "approve_proposal") == seen
     steps.approve_proposal(proposal, actor=SYSTEM)
     assert findings(Role.OFFICE, "accept_proposal") == seen
-    opened = client.post(reverse("review_proposal", args=[proposal.pk]), {"cell": "volume 1"})
+    tokens = client.tokens_for(reverse("accept_proposal", args=[proposal.pk]))
+    opened = client.post(reverse("review_proposal", args=[proposal.pk]), tokens | {"cell": "volume 1"})
     assert "件数" in client.get(opened["Location"]).context["review"]["comment"].value()

@@ -55,7 +55,7 @@ def add(record, actor, **values):
     return add_supervision(record, values=LOG | values, token=values.pop("token", token()), actor=actor)
 
 
-def correct(entry, actor, reason=REASON, lock=None, is_struck=None, **values):
+def correct(entry, actor, reason=REASON, lock=None, is_struck=False, **values):
     lock = entry.lock if lock is None else lock
     return correct_supervision(entry, values=values, reason=reason, lock=lock, actor=actor, is_struck=is_struck)
 
@@ -147,7 +147,7 @@ class TestOfADecidedLinkage:
         assert supervision.since(linkage, DAY + timedelta(days=1)) == [second]
 
     def test_a_change_shows_what_happened_since_the_decision_about_what_it_changes(self, linkage, clerk):
-        assert supervision.last_decision(linkage) == date(2022, 2, 1)
+        assert supervision.decided_on(linkage) == date(2022, 2, 1)
         add(linkage, clerk, kind="pledge", count=3, by_whom="", on=date(2022, 1, 31))
         entry = add(linkage, clerk)
         change = the_record(change_of(linkage, changed_on="令和5年10月1日"))
@@ -156,8 +156,6 @@ class TestOfADecidedLinkage:
         assert dict(part.counts) == {kind.label: int(kind.code == "log_check") for kind in SUPERVISION_KINDS.values()}
         assert earlier_parts(clerk, [linkage]) == []
         assert earlier_parts(person(Role.CLERK), [change])[0].entries == []
-        later = the_record(carry_on(change.proposal, "decided"))
-        assert supervision.last_decision(later) == supervision.decided_on(linkage)
 
     def test_the_page_of_the_change_has_them_in_one_statement_for_any_number(self, client, clerk, linkage):
         change = change_of(linkage, changed_on="令和5年10月1日")

@@ -248,8 +248,7 @@ class TestASheetOfFourRows:
         with nothing_written():
             assert office.post(url, served).status_code == 422
             assert "本日以降" in office.post(url, served | {"due_on": "令和5年6月1日"}).text
-        with rolled_back():
-            assert office.post(url).status_code == 303  # a released POST
+            assert office.post(url).status_code == 422
         office.post(url, served | {"due_on": str(due_on)})
         assert Survey.objects.get().due_on == due_on
         assert format_date(due_on) in Notice.objects.get(user=clerk, text__contains="追加されました").text

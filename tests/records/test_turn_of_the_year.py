@@ -14,7 +14,7 @@ from records.importing.services.completing import missing_fields
 from records.models import OutsourcingVersion, RenewalBatch
 from records.proposals.services import settling, steps
 from records.register.services.record_ends import end_record
-from records.register.services.reversals import undo_completion
+from records.register.services.reversals import filled_in, undo_completion
 from records.sheets.kinds import OUTSOURCING
 from records.states import Route
 from registry.coming import Plan
@@ -24,6 +24,7 @@ from tests.home.dashboards import tasks
 from tests.organization.factories import person
 from tests.records import factories as made
 from tests.records import test_company_periods as periods
+from tests.records.contracts import approve_as_shown
 from tests.records.test_company_periods import (
     APRIL,
     MARCH,
@@ -55,7 +56,7 @@ def renew(ward, record):
 
 
 def renewed(ward, record):
-    renewals.approve_renewal(renew(ward, record), actor=ward.head)
+    approve_as_shown(renew(ward, record), actor=ward.head)
     return record.replaced_by.get()
 
 
@@ -112,7 +113,7 @@ def test_the_renewal_of_an_imported_sheet_keeps_its_visit_and_its_blanks_in_sigh
     submit(ward.clerk, url_of("complete_record", imported), responsible="収納課長", clauses_signed_on="R7.4.1")
     sheet.refresh_from_db()
     assert (sheet.responsible, sheet.clauses_signed_on.is_blank) == ("収納課長", True)
-    undo_completion(imported, reason="誤り", actor=ward.clerk)
+    undo_completion(imported, names=filled_in(imported, "undo_completion"), reason="誤り", actor=ward.clerk)
     sheet.refresh_from_db()
     assert "responsible" in missing_fields(sheet)
 
@@ -164,7 +165,7 @@ def test_a_waiting_renewal_renews_nothing_that_was_overtaken_meanwhile(ward):
         with rolled_back(name):
             write()
             with refused(DomainError):
-                renewals.approve_renewal(batch, actor=ward.head)
+                approve_as_shown(batch, actor=ward.head)
     correct(ward.record, responsible="正しい課長")
-    renewals.approve_renewal(batch, actor=ward.head)
+    approve_as_shown(batch, actor=ward.head)
     assert OutsourcingVersion.objects.as_of(APRIL).get().responsible == "正しい課長"

@@ -18,7 +18,6 @@ from records.proposals.services import steps
 from records.proposals.services.conditions import fulfil_conditions, undo_fulfilment
 from records.proposals.services.drafting import remove_record
 from records.proposals.services.errors import NotRevisable, SamePairInForce
-from records.proposals.services.locks import file_version
 from records.proposals.services.settling import (
     accept_proposal,
     decide_proposal,
@@ -50,7 +49,7 @@ _rows, cast = shared(build)
 
 
 def send(client, action, proposal, **given):
-    return client.post(reverse(action, args=[proposal.pk]), {"version": file_version(proposal)} | given)
+    return client.post(reverse(action, args=[proposal.pk]), given)
 
 
 def test_an_acceptance_by_any_route_is_undone_in_its_own_words(cast, client):

@@ -15,7 +15,6 @@ from history.versions import believed
 from history.writing import SYSTEM
 from notices.models import Notice
 from organization.models import Role
-from records.contracts.services.renewals import approve_renewal
 from records.misfits import MissingCertificates
 from records.models import SurveyRow
 from records.proposals.services import settling, steps
@@ -36,6 +35,7 @@ from tests.home.dashboards import tasks
 from tests.organization.factories import person
 from tests.records import contracts
 from tests.records import factories as made
+from tests.records.contracts import approve_as_shown
 from tests.registry.factories import registered_activity, submitted_activity
 from tests.registry.test_plans import (
     APRIL,
@@ -263,7 +263,7 @@ def test_the_steps_of_a_renewal_lead_to_the_sheet_that_replaced_it(ward):
     running = in_force(
         ward, OUTSOURCING, contract_renewal="yearly", contract_to=format_date(contracts.LAST), items="氏名"
     )
-    approve_renewal(contracts.requested(ward.department, ward.clerk), actor=ward.head)
+    approve_as_shown(contracts.requested(ward.department, ward.clerk), actor=ward.head)
     renewal = on(contracts.NEXT, running)
     clerk = Visitor(ward.clerk)
     old_form = press(clerk, clerk.open(renewal.get_absolute_url()), "契約内容を登録")

@@ -11,7 +11,6 @@ from common.wareki import PartialDate
 from file_register import services as files
 from history.writing import SYSTEM
 from organization.models import Role
-from records.contracts.services import renewals
 from records.contracts.services.contracts import record_contract
 from records.proposals.services import steps, undoing
 from records.register.services import record_ends, reversals
@@ -24,7 +23,7 @@ from registry.transfers.services import transfer_activity
 from tests.file_register.factories import published, registered_file
 from tests.organization.factories import person
 from tests.records import factories as made
-from tests.records.contracts import contract, requested
+from tests.records.contracts import approve_as_shown, contract, requested
 from tests.registry.factories import registered_activity
 from tests.registry.test_misfits import browser, end, in_force, marks, notified, tasks, url_of
 from tests.seeds import seed_layouts
@@ -127,13 +126,17 @@ def test_a_certificate_for_an_end_that_is_undone_is_named_and_is_a_task_until_it
         text, links = listed(ward.office, page, proposal.pk)
         assert ("返還・廃棄" in text, links) == (True, {url_of(ward.record), undo})
     with rolled_back("emptied again"):
-        reversals.undo_contract(ward.record, reason="誤り", actor=ward.clerk)
+        reversals.undo_contract(
+            ward.record, names=reversals.filled_in(ward.record, "undo_contract"), reason="誤り", actor=ward.clerk
+        )
         assert listed(ward.office, "undo_acceptance", proposal.pk) == ("", set())
 
     undoing.undo_acceptance(proposal, reason="誤り", actor=ward.office)
     assert "証明書が登録されたままです" in tasks(ward.clerk)[url_of(ward.record)].detail
     assert undo in marks(ward.clerk, ward.record)["undone-end"]
-    reversals.undo_contract(ward.record, reason="誤り", actor=ward.clerk)
+    reversals.undo_contract(
+        ward.record, names=reversals.filled_in(ward.record, "undo_contract"), reason="誤り", actor=ward.clerk
+    )
     assert tasks(ward.clerk) == {}
 
 
@@ -151,7 +154,7 @@ def test_details_entered_since_a_transfer_or_a_renewal_are_listed(ward):
     assert listed(ward.office, *page)[1] == {url_of(ward.record), undo}
 
     yearly, head = contract(ward.department, "毎年の委託"), person(Role.HEAD, ward.department)
-    batch = renewals.approve_renewal(requested(ward.department, ward.clerk), actor=head)
+    batch = approve_as_shown(requested(ward.department, ward.clerk), actor=head)
     assert listed(head, "undo_renewal", batch.pk) == ("", set())
     enter(renewed := yearly.replaced_by.get(), clauses_signed_on=PartialDate.of(timezone.localdate()))
     text, links = listed(head, "undo_renewal", batch.pk)

@@ -19,7 +19,6 @@ from organization.models import Role
 from organization.permissions import RULES
 from organization.permissions.shown import SHOWN
 from records.proposals.services import drafting, steps
-from records.proposals.services.locks import file_version
 from records.proposals.views.step_base import StepView
 from registry import services as activities
 from tests.audits import factories as audits
@@ -181,7 +180,7 @@ class TestStalePosts:
         proposal = proposal_in("submitted")
         officer, clerk = person(Role.OFFICE), person(Role.CLERK, proposal.department)
         office, url = browser(officer), reverse("accept_proposal", args=[proposal.pk])
-        seen = opened(office, url) | {"version": file_version(proposal)}
+        seen = opened(office, url)
         steps.return_proposal(proposal, actor=officer, **REASON)
         record = the_record(proposal)
         drafting.edit_record(record, values={"purpose": "別の目的"}, lock=record.lock, actor=clerk)

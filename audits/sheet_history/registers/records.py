@@ -15,10 +15,11 @@ from audits.sheet_history.registers.base import Comment, Entry, PageLink
 from audits.sheet_history.writes import Write, read_writes
 from records.filings.topics import column_of, day_field
 from records.interview import script, stored
-from records.models import CommentState, PeriodEnd, RecordVersion, RenewalBatch, RenewalLine, ReviewComment
+from records.models import PeriodEnd, RecordVersion, RenewalBatch, RenewalLine, ReviewComment
 from records.models.parts import WithPeriod
 from records.register.services.revisions import START_FIELDS
 from records.sheets.kinds import LINKAGE, OUTSOURCING, RecordKind
+from registry.cells.states import CommentState
 from web.sheet_margins import SheetCells, read_sheet
 
 # The cell that prints the council's decision, where that is not 根拠.

@@ -7,15 +7,13 @@ from records.interview.script import questions
 from records.models import OutsourcingVersion
 
 FIELD = "same_company"
-# Today's pages send it. A released program does not, and is asked nothing that it cannot know of.
-MARKER = "takes_questions"
 
 
 class CompanyField(forms.ChoiceField):
     """The user has not seen it before, so the page shows a question and not a mistake."""
 
     def validate(self, value: str) -> None:
-        if self.required and not value:
+        if not value:
             raise forms.ValidationError("名称が変わっています。どちらかを選択してください。", code="question")
         super().validate(value)
 
@@ -31,7 +29,6 @@ def ask_company(form: forms.BaseForm, saved: OutsourcingVersion, help_text: str)
     form.fields[FIELD] = CompanyField(
         label=f"「{renamed.partner_name}」は、「{saved.partner_name}」と同じ事業者ですか",
         choices=[(code, choice.label) for code, choice in questions()["company"].choices.items()],
-        required=MARKER in form.data,
         widget=forms.RadioSelect({"class": "boxes-v"}),
         help_text=help_text,
     )
@@ -39,6 +36,6 @@ def ask_company(form: forms.BaseForm, saved: OutsourcingVersion, help_text: str)
 
 
 def company_answer(form: forms.BaseForm) -> bool | None:
-    """Return whether it is the same company; None where nobody said."""
+    """Return whether it is the same company; None where the name is not new."""
     answer = form.cleaned_data.get(FIELD)
     return answer == SAME if answer else None

@@ -6,7 +6,6 @@ from typing import Any
 from django import forms
 from django.utils import timezone
 
-from common.explicit_answers import ask
 from records.contracts.companies import last_of_company
 from records.contracts.subcontract_consents import open_consents
 from records.models import OutsourcingVersion
@@ -17,7 +16,6 @@ from web.forms import StepForm, day_box
 def _early_return_field(record: OutsourcingVersion) -> forms.BooleanField:
     return forms.BooleanField(
         label="委託の終了前に、この委託先から証明書を受領した",
-        required=False,
         help_text=f"「{record.partner_name}」への委託は、終了していません。前の委託先の証明書は、その記録票で登録します。",
         error_messages={"required": "委託は終了していません。この委託先の証明書であれば、チェックを付けてください。"},
     )
@@ -31,7 +29,7 @@ def _consent_field(row: dict[str, str]) -> forms.Field:
 
 
 class ContractForm(StepForm):
-    """The fields `names`, as the editor has them."""
+    """The fields `names`, as the sheet's form has them."""
 
     lock = forms.IntegerField(label="保存回数", widget=forms.HiddenInput)
 
@@ -46,7 +44,7 @@ class ContractForm(StepForm):
             self.fields["return_certificate_on"].required = True
             last_day = last_of_company(record).last_day
             if last_day is None or last_day > timezone.localdate():
-                self.fields["is_early"] = ask(_early_return_field(record))
+                self.fields["is_early"] = _early_return_field(record)
 
     def arguments(self) -> dict[str, Any]:
         """The service's arguments."""

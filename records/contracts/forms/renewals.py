@@ -38,7 +38,7 @@ class RenewalForm(WardForm):
     """The fields of a row are named after its record: 「choice_12」."""
 
     lock = forms.IntegerField(label="保存回数", widget=forms.HiddenInput)
-    facts = forms.CharField(label="表示した変更", widget=forms.HiddenInput, required=False)
+    facts = forms.CharField(label="表示した変更", widget=forms.HiddenInput)
     renews_rest = forms.BooleanField(label="未選択の契約は、すべて「そのまま更新」とする", required=False)
 
     def __init__(
@@ -92,7 +92,8 @@ class RenewalForm(WardForm):
         for key in _keys(pk for choice, pk in shown.items() if choice not in sent):
             data[key] = self.fields[key].initial or ""
         present = self.fields["facts"].initial
-        self.has_other_facts, data["facts"] = data.get("facts", present) != present, present
+        self.has_other_facts = data.get("facts") != present
+        data["facts"] = present
         self.data = data
 
     def clean(self) -> dict[str, Any]:

@@ -8,7 +8,6 @@ from zlib import crc32
 from django import forms
 from django.forms import BoundField
 
-from common.explicit_answers import ask
 from common.formfields import WholeDateField
 from common.forms import WardForm
 from common.validators import long_text, reason_text
@@ -72,7 +71,7 @@ class SupervisionForm(WardForm):
             for heading, texts in (items or {}).items()
         }
         if len(periods) > 1:
-            self.fields = {COMPANY: ask(CompanyField(periods)), **self.fields}
+            self.fields = {COMPANY: CompanyField(periods, required=True), **self.fields}
         if entry is None:
             self.fields["upload"] = CheckedFileField(label="添付ファイル", purpose=PURPOSE, required=False)
         if items is not None:
@@ -139,12 +138,12 @@ class SupervisionForm(WardForm):
         return given
 
     def values(self) -> dict[str, Any]:
-        """The service's `values`. A request without any of the checks leaves the stored ones as they are."""
+        """The service's `values`."""
         given = self.cleaned_data
         values = {name: given[name] for name in (*FIELDS, "replaces_visit") if name in given}
-        if given.get(COMPANY):
+        if COMPANY in given:
             values[COMPANY] = given[COMPANY]
-        if any(name in self.data or given[name] for name in self._items()):
+        if self._items():
             answered = {name: text for name, text in self._items().items() if given[name]}
             values["checks"] = [
                 {"item": text, "result": given[name], "note": given[f"{name}_note"]} for name, text in answered.items()

@@ -120,7 +120,7 @@ def submit_renewal(batch: RenewalBatch, *, actor: User) -> RenewalBatch:
 
 
 @write_lock.named_transaction("年度更新の承認")
-def approve_renewal(batch: RenewalBatch, *, actor: User, version: str | None = None) -> RenewalBatch:
+def approve_renewal(batch: RenewalBatch, *, version: str, actor: User) -> RenewalBatch:
     """課長の承認. A contract that was changed, ended or transferred since the request is left out.
 
     `version`: `yearly_contracts.version_of` on the head's page. Raises RenewalRefused.

@@ -83,8 +83,8 @@ def correct_supervision(
     values: Mapping[str, Any],
     reason: str,
     lock: int,
+    is_struck: bool,
     actor: Actor,
-    is_struck: bool | None = None,
 ) -> SupervisionEntry:
     """監督の記録の訂正, or its being struck out; the trail keeps what stood before.
 
@@ -98,8 +98,7 @@ def correct_supervision(
         _require_running(newest_version(entry), entry)
     if not is_struck:
         _require_company_begun(entry)
-    if is_struck is not None:
-        entry.is_struck = is_struck
+    entry.is_struck = is_struck
     return entry.store_as(actor, action="correct_supervision", reason=reason)
 
 
@@ -131,11 +130,6 @@ def decided_on(record: RecordVersion) -> date | None:
         record.council_date
     )
     return council.start or record.reported_on or record.valid_from
-
-
-def last_decision(record: RecordVersion) -> date | None:
-    """前回の決定: of a 変更, that about what it replaces; of a first version its own. None while there is none."""
-    return decided_on(record.replaces or record)
 
 
 def newest_version(entry: SupervisionEntry) -> RecordVersion:

@@ -1,8 +1,8 @@
-"""The ways to a draft's sheet, to one of its cells and back, and the reply to a comment."""
+"""A draft's sheet: the way to it, its buttons, the page of one cell, and the reply to a comment."""
 
 from django.contrib import messages
 from django.http import HttpResponse
-from django.views.decorators.http import require_http_methods, require_safe
+from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
 from common.boxes import typed_in
 from common.text import row_number
@@ -19,15 +19,18 @@ from records.filings.topics import CHANGE_DAY, CHOICE, column_of, find_topic
 from records.filings.views.base import cell_url, filing_url, go_to_cell, question_context
 from records.interview.duplicates import warn_of_duplicates
 from records.interview.warnings import tell_of_added_sheets, warn_of_sentences, warn_of_spare_sheets
-from records.models import CommentState, Proposal, RecordVersion, ReviewComment
+from records.models import Proposal, RecordVersion, ReviewComment
+from records.proposals.services import drafting
 from records.proposals.views.base import PROPOSALS, DraftFormView, records_of
 from records.review.checks.running import Checked, check_file
+from records.sheets import buffering
 from records.sheets.kinds import RecordKind
 from records.sheets.stale import in_words_of
 from records.sheets.views.closing import answer_closed
 from registry.cells import views as cells
 from registry.cells.forms import ReplyForm
 from registry.cells.lines import PlacedComment
+from registry.cells.states import CommentState
 from web.new_sections import NewSections, adds_sections
 from web.refusals import refusals_in
 from web.side_effects import side_effects_as_message
@@ -38,6 +41,22 @@ def open_sheet(request: SignedInRequest, kind: RecordKind, pk: int) -> HttpRespo
     record = rules.find(records_of(kind), request.user, "open_sheet", pk=pk)
     number = record.proposal.records().index(record) + 1
     return go_to(request, f"{filing_url(request.user, record.proposal)}?sheet={number}")
+
+
+@require_POST
+def discard_buffer(request: SignedInRequest, kind: RecordKind, pk: int) -> HttpResponse:
+    record = rules.find(records_of(kind), request.user, "discard_buffer", pk=pk)
+    buffering.forget(request.user, record)
+    messages.success(request, "一時保存を破棄しました。")
+    return go_to(request, sheet_url(record))
+
+
+@require_POST
+def remove_record(request: SignedInRequest, kind: RecordKind, pk: int) -> HttpResponse:
+    record = rules.find(records_of(kind), request.user, "remove_record", pk=pk)
+    drafting.remove_record(record, actor=request.user)
+    messages.success(request, "記録票を削除しました。元に戻す場合は、「変更履歴」を開いてください。")
+    return go_to(request, "view_proposal", pk=record.proposal_id)
 
 
 @require_http_methods(["GET", "HEAD", "POST"])

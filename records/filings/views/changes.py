@@ -1,7 +1,6 @@
 """A 変更 starts on the accepted sheet: choose a cell, then give its answer, the day and the reason."""
 
 import builtins
-from copy import copy
 from datetime import date
 from typing import cast
 
@@ -11,26 +10,23 @@ from django.shortcuts import render
 from django.urls import reverse
 from django.utils.functional import cached_property
 
-from common.views import answer_form
+from common.views import answer_form, go_to
 from history import conflicts
 from history.errors import DomainError, StaleEdit
 from organization import rules
 from records.filings import services
 from records.filings.forms import ChangeForm
-from records.filings.links import question_url, sheet_url
+from records.filings.links import question_url
 from records.filings.same_partner import values_like
 from records.filings.sheets import RecordSheet
 from records.filings.topics import Topic, extension_topic, find_topic
 from records.filings.views.base import cell_url, go_to_cell, question_context
-from records.models import Proposal, RecordVersion
+from records.models import RecordVersion
 from records.models.record_versions import under_way
 from records.proposals.services.errors import ChangeTooEarly, ChangeTooLate
 from records.proposals.views.base import RecordFormView
-from records.register.forms.revisions import BeginChangeForm
 from records.register.services import amending
 from records.register.superseded import current_version
-from records.sheets.forms.by_kind import FORMS
-from records.sheets.forms.records import RecordForm
 from records.sheets.kinds import kind_of
 from records.sheets.stale import in_words_of
 from registry.cells.forms import take_lock_of
@@ -41,19 +37,10 @@ from web.side_effects import side_effects_as_message
 
 
 class ReviseRecordView(RecordFormView):
-    """`?continuing` opens the period. A released POST, which has no `lock`, begins the 変更 with an unchanged copy."""
+    """`?continuing` opens the period."""
 
     object: RecordVersion
-    form_class = BeginChangeForm
-    form_takes = {"editor": "editor"}
-    error_fields = {ChangeTooEarly: "starts_on"}
-    service = amending.revise_record
-    submit_label = "変更の案件を作成"
     success_message = "変更の案件を作成しました。"
-
-    @cached_property
-    def editor(self) -> RecordForm:
-        return FORMS[kind_of(self.object).code](instance=copy(self.object))
 
     @cached_property
     def topic(self) -> Topic | None:
@@ -80,19 +67,9 @@ class ReviseRecordView(RecordFormView):
         return self._ask(None, self.topic) if self.topic else self._show_sheet(None)
 
     def post(self, request: HttpRequest, *args: builtins.object, **kwargs: builtins.object) -> HttpResponse:
-        if self.topic and "lock" in request.POST:
-            return self._ask(request.POST, self.topic)
-        return super().post(request, *args, **kwargs)
-
-    def get_next_url(self, result: Proposal) -> str | Proposal:
-        """Lead a released POST to the first field that it names."""
-        records = result.records()
-        names = self.request.POST.getlist("changes")
-        if records and names:
-            return question_url(records[0], field=names[0])
-        if records and self.request.POST.get("starts_on"):
-            return sheet_url(records[0])
-        return result
+        if self.topic is None:
+            return go_to(request, request.path)
+        return self._ask(request.POST, self.topic)
 
     def _show_sheet(self, refusal: DomainError | None) -> HttpResponse:
         record = self.object

@@ -146,7 +146,7 @@ def _save_paper(request: HttpRequest, paper: Paper) -> HttpResponse:
     form = paper_form(paper, layout, request.POST)
     offer_comments(form, paper)
     if is_aid_button(request):
-        return answer_aid_button(request, paper, form, form.fields)
+        return answer_aid_button(request, paper, form.fields)
     stale: list[Difference] = []
     if form.is_valid():
         answers = take_answers(form)

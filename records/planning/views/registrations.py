@@ -20,13 +20,9 @@ class StartRegistrationView(CreateActivityView):
 
     def perform(self, form: Any) -> Any:
         """The following pages show what the sheets have proposed."""
-        if not self.is_released:
-            name = self.request.GET.get("name") or form.cleaned_data["name"]
-            form.cleaned_data = values_from_sheets(self.object, name) | form.cleaned_data
+        name = self.request.GET.get("name") or form.cleaned_data["name"]
+        form.cleaned_data = values_from_sheets(self.object, name) | form.cleaned_data
         return super().perform(form)
-
-    def get_next_url(self, result: Any) -> Any:
-        return self.get_back_url() if self.is_released else super().get_next_url(result)
 
     def page_context(self, form: Any) -> dict[str, Any]:
         return super().page_context(form) | {"proposal": self.object}

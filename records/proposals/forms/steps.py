@@ -1,13 +1,11 @@
 """案件の歩みの入力らん: what each step asks."""
 
-import uuid
 from collections.abc import Iterable
 from typing import Any, NamedTuple
 
 from django import forms
 
 from common.formfields import WholeDateField
-from common.forms import WardForm
 from common.validators import reason_text
 from records.models import Proposal, RecordVersion
 from records.proposals.late_filings import LateFiling
@@ -27,23 +25,13 @@ def _late_reason(**options: Any) -> forms.CharField:
     )
 
 
-class WithoutFieldsForm(WardForm):
-    """A step that asks nothing but the version of the file that the person has seen (records.services.locks)."""
-
-    version = forms.CharField(label="画面の版", widget=forms.HiddenInput)
-
-    def arguments(self) -> dict[str, Any]:
-        """The service's arguments."""
-        return {name: value for name, value in self.cleaned_data.items() if name != "version"}
-
-
-class HandOnForm(WithoutFieldsForm):
+class HandOnForm(StepForm):
     """承認依頼, 提出 and 承認; of a 事後届出 with its reason, which may also be given later."""
 
     def __init__(self, *args: Any, late: LateFiling | None = None, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
-        if late is not None or "late_reason" in self.data:
-            self.fields["late_reason"] = _late_reason(required=False, initial=late and late.proposal.late_reason)
+        if late is not None:
+            self.fields["late_reason"] = _late_reason(required=False, initial=late.proposal.late_reason)
 
 
 class LateReasonForm(StepForm):
@@ -57,26 +45,16 @@ class LateReasonForm(StepForm):
         return {"late_reason": proposal.late_reason}
 
 
-class ReasonForm(WithoutFieldsForm):
+class ReasonForm(StepForm):
     """A step that needs a reason."""
 
     reason = text_box("理由", rows=4)
 
 
-class ConfirmForm(WithoutFieldsForm):
+class ConfirmForm(StepForm):
     """提供課の確認."""
 
     note = text_box("意見", required=False)
-
-
-class ReviseForm(ReasonForm):
-    """記録の変更の起案."""
-
-    version = None  # a new file begins; nobody else has changed it
-    title = forms.CharField(label="件名", max_length=200)
-    token = forms.UUIDField(label="送信票", widget=forms.HiddenInput, initial=uuid.uuid4)
-
-    field_order = ["title", "reason"]
 
 
 _ROUTES = {Route.NOTIFICATION: "届出", Route.REPORT: "報告", Route.CONSULTATION: "諮問"}
@@ -95,7 +73,7 @@ class RouteRow(NamedTuple):
     field: forms.BoundField | None
 
 
-class AcceptForm(WithoutFieldsForm):
+class AcceptForm(StepForm):
     """受理: the route of each record, as the rules suggest it, with the reason; the office decides."""
 
     def __init__(
@@ -136,7 +114,7 @@ class AcceptForm(WithoutFieldsForm):
         return f"route_{record._meta.model_name}_{record.pk}"
 
 
-class DecideForm(WithoutFieldsForm):
+class DecideForm(StepForm):
     """審議会の決定の記入."""
 
     council_date = WholeDateField(label="審議会の日付", widget=forms.TextInput(attrs=ECHO))
@@ -153,14 +131,14 @@ class RejectForm(DecideForm):
     reason = text_box("不承認の理由", rows=4)
 
 
-class ReportForm(WithoutFieldsForm):
+class ReportForm(StepForm):
     """審議会への報告の記入."""
 
     on = WholeDateField(label="報告した審議会の日付", widget=forms.TextInput(attrs=ECHO))
     conditions = forms.CharField(label="付された条件", required=False, widget=area(3), validators=[reason_text])
 
 
-class FulfilForm(WithoutFieldsForm):
+class FulfilForm(StepForm):
     """条件への対応の報告."""
 
     met_on = WholeDateField(label="対応した日", widget=forms.TextInput(attrs=ECHO))

@@ -23,7 +23,6 @@ from records.proposals.services.errors import EndHasNoSheet
 from records.proposals.services.locks import lock_proposal, locked_record
 from records.proposals.services.titles import follow_sheets, title_of_contract, was_typed_at_start
 from records.register.running_periods import follow_period
-from records.sheets import sharing
 from records.sheets.contract_titles import contract_title
 from records.sheets.kinds import RecordKind, kind_of
 from records.states import Status
@@ -77,15 +76,12 @@ def begin_file(
 
 
 @transaction.atomic
-def edit_proposal(
-    proposal: Proposal, *, title: str, lock: int, actor: Actor, filing_reason: str | None = None
-) -> Proposal:
-    """案件の編集: its title, and why (None: as it is). Raises StaleEdit when somebody saved in between."""
+def edit_proposal(proposal: Proposal, *, title: str, filing_reason: str, lock: int, actor: Actor) -> Proposal:
+    """案件の編集: its title, and why. Raises StaleEdit when somebody saved in between."""
     proposal = locked(proposal, actor, "edit_proposal")
     proposal.check_lock(lock)
     proposal.title = title
-    if filing_reason is not None:
-        proposal.filing_reason = filing_reason
+    proposal.filing_reason = filing_reason
     return proposal.store_as(actor, action="edit_proposal")
 
 
@@ -152,16 +148,13 @@ def edit_record(
     values: dict[str, Any],
     lock: int,
     actor: Actor,
-    same_for_all: bool = False,
-    sibling_locks: Mapping[int, int] | None = None,
     answers: Mapping[str, Sequence[str]] | None = None,
     same_company: bool | None = None,
 ) -> RecordVersion:
-    """記録票の編集: save what was typed; `same_for_all` writes what they may share into the sheets beside it too.
+    """記録票の編集: save what was typed. A sheet that would stay as it is is not written.
 
-    `sibling_locks` are the locks of those sheets (by pk) as the person saw them; None overwrites whatever they hold.
-    A sheet that would stay as it is is not written. Raises StaleEdit when somebody saved one of the sheets in between,
-    or added one; ValidationError for what the tables refuse. `answers` replaces the interview's stored choices.
+    Raises StaleEdit when somebody saved it in between; ValidationError for what the tables refuse.
+    `answers` replaces the interview's stored choices.
     `same_company`: whether a contractor's new name means the company that was saved before.
     """
     record = locked_record(record, actor, "edit_record")
@@ -170,30 +163,21 @@ def edit_record(
     if lock != record.lock:
         raise StaleEdit(record)
     kind = kind_of(record)
-    siblings = siblings_of(record) if same_for_all else []
-    for sibling in siblings:
-        if sibling_locks is not None and sibling_locks.get(sibling.pk) != sibling.lock:
-            raise StaleEdit(sibling)
     own, linked = {name: values[name] for name in kind.editable if name in values}, record.activity_id
     _write(record, own if answers is None else own | {"answers": answers}, actor, same_company)
-    records = record.proposal.records() if siblings else []
-    for sibling in siblings:
-        before = copy(sibling)
-        _write(sibling, {name: values[name] for name in sharing.fields_for(record, sibling) if name in values}, actor)
-        sharing.report_change(before, sibling, records)
     if record.activity_id != linked:
         follow_link(record, actor)
     return record
 
 
-def siblings_of(record: RecordVersion) -> list[RecordVersion]:
+def _siblings_of(record: RecordVersion) -> list[RecordVersion]:
     """The sheets of the same kind beside `record` in its file, in the order of the file."""
     beside = type(record).objects.filter(proposal=record.proposal, status=record.status, ends_on__isnull=True)
     beside = beside.exclude(pk=record.pk)
     return list(beside.order_by("position", "pk"))
 
 
-def _write(record: RecordVersion, values: dict[str, Any], actor: Actor, same_company: bool | None = None) -> None:
+def _write(record: RecordVersion, values: dict[str, Any], actor: Actor, same_company: bool | None) -> None:
     before = _columns(record)
     saved = copy(record)
     for name, value in values.items():
@@ -242,7 +226,7 @@ def _follow_subject(record: RecordVersion, old: str, new: str, actor: Actor) -> 
     is_named_alike = is_named_alike or proposal.title == title_of_contract(old, records)
     if not record.is_change and was_typed_at_start(proposal):
         return
-    if is_named_alike and all(sibling.position > record.position for sibling in siblings_of(record)):
+    if is_named_alike and all(sibling.position > record.position for sibling in _siblings_of(record)):
         title = title_of_contract(new, records)[:room] + suffix
         record.proposal = proposal.store_as(actor, action="edit_proposal", title=title, lock=proposal.lock + 1)
 

@@ -2,38 +2,15 @@
 
 from typing import TypeVar
 
-from history.errors import StalePage
 from history.writing import Actor
 from organization import rules
 from organization.locks import lock_parents
 from records.models import Proposal, RecordVersion
 from records.proposals.services.errors import Superseded
-from records.proposals.services.trails import last_lines
 
 Version = TypeVar("Version", bound=RecordVersion)
 # These concern the whole record, whichever of its versions they are called with.
 OPEN_TO_SUPERSEDED = ("withdraw_consent", "undo_consent_withdrawal", "add_supervision")
-
-
-class StaleStep(StalePage):
-    """古い画面からの操作: the file, a sheet or a paper of it was changed since the page of the step was opened."""
-
-    words = "この画面を開いた後に、案件の内容が変更されました。最新の内容を確認して、もう一度操作してください。"
-
-
-def file_version(proposal: Proposal) -> str:
-    """The version of a file with all its sheets and papers: the last line that each of its trails has.
-
-    Every write leaves a line in a trail, so no service can change the file without changing its version.
-    """
-    return "-".join(map(str, last_lines(proposal)))
-
-
-def require_version(proposal: Proposal, version: str) -> None:
-    """Lock the file and raise StaleStep unless `version` is the one it still has; to be called in a transaction."""
-    lock_proposal(proposal)
-    if version != file_version(proposal):
-        raise StaleStep
 
 
 def lock_proposal(proposal: Proposal) -> Proposal:

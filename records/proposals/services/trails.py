@@ -1,6 +1,6 @@
-"""案件の履歴: the trails that say who wrote into a file, its sheets and its papers, and when last."""
+"""案件の履歴: the trails that say who wrote into a file, its sheets and its papers."""
 
-from django.db.models import QuerySet, Subquery
+from django.db.models import QuerySet
 
 from records.models import Attachment, CheckAnswer, Checklist, Inquiry, Paper, Proposal, ReviewComment
 from records.sheets.kinds import KINDS
@@ -22,10 +22,3 @@ def file_trails(proposal: Proposal) -> list[QuerySet]:
         Inquiry.history.filter(proposal=proposal.pk),
         ReviewComment.history.filter(proposal=proposal.pk),
     ]
-
-
-def last_lines(proposal: Proposal) -> list[int]:
-    """The last line of each of these trails, 0 for none; one statement."""
-    newest = [trail.order_by("-history_id").values("history_id")[:1] for trail in file_trails(proposal)]
-    found = Proposal.objects.filter(pk=proposal.pk).values_list(*map(Subquery, newest)).get()
-    return [last or 0 for last in found]

@@ -13,7 +13,7 @@ from history.writing import Actor, Write
 from organization import rules
 from organization.locks import locked
 from organization.models import User
-from records.models import CommentState, Precedent, Proposal, RecordVersion
+from records.models import Precedent, Proposal, RecordVersion
 from records.proposals import undo_signals
 from records.proposals.services.conditions import restore_fulfilment, set_conditions
 from records.proposals.services.errors import AlreadyChanged, NothingToUndo, SamePairInForce
@@ -25,6 +25,7 @@ from records.register.services.amending import require_latest
 from records.register.services.validity import leave_line, put_into_force, take_back_force
 from records.sheets.kinds import kind_of
 from records.states import RESULTS, UNDECIDED, WAITING, Route, Status
+from registry.cells.states import CommentState
 
 
 class HasSuccessor(AlreadyChanged):

@@ -17,7 +17,6 @@ from records.review.forms.comments import take_answers
 from records.review.services.comments import answering_comments
 from records.sheets.kinds import RecordKind
 from records.sheets.views.closing import answer_closed
-from records.states import Status
 from web.editing import ServiceFormView
 
 _PATH = re.compile(r"(?:/[a-z0-9-]{1,40}){1,8}/")
@@ -27,11 +26,6 @@ PROPOSALS = Proposal.objects.select_related("department__parent", "written_by", 
 def records_of(kind: RecordKind) -> QuerySet:
     """The records of a kind, with what every page of one names."""
     return kind.model.objects.select_related("proposal__department__parent", *kind.related)
-
-
-def review_route(proposal: Proposal) -> str:
-    """Return the route of the page on which it is reviewed now."""
-    return "approve_proposal" if proposal.status == Status.AWAITING_HEAD else "accept_proposal"
 
 
 def chosen_url(request: HttpRequest, proposal: Proposal) -> str:

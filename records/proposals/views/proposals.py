@@ -11,7 +11,6 @@ from django.utils import timezone
 
 from history import changes
 from organization import rules
-from records.contracts.forms.company_question import MARKER
 from records.contracts.supervising import earlier_parts
 from records.filings.links import sheet_url
 from records.filings.same_partner import left_sheets
@@ -26,7 +25,7 @@ from records.proposals import mentions
 from records.proposals.forms.proposals import AddRecordsForm, CopyProposalForm, CreateProposalForm, EditProposalForm
 from records.proposals.late_filings import late_filing
 from records.proposals.presenting import cards, trail_subjects
-from records.proposals.progress import Progress, editor_url, open_actions
+from records.proposals.progress import Progress, open_actions
 from records.proposals.self_approvals import self_approver, self_approver_of, submission
 from records.proposals.services import copying, drafting
 from records.proposals.views.base import PROPOSALS, CommentedFormView, DraftFormView, ProposalFormView
@@ -195,8 +194,6 @@ class AddRecordView(ProposalFormView):
     def get_next_url(self, result: Any) -> Any:
         if self.is_offered:
             return reverse("resume_proposal", args=[self.object.pk])
-        if MARKER not in self.request.POST:  # a released program sends the editor's fields to where it is led
-            return editor_url(result[0])
         awaited = [step for step in steps_of(self.object.records()) if step.record in result and step.is_awaited]
         if awaited and any(map(missing_fields, result)):
             return awaited[0].url

@@ -21,13 +21,12 @@ from records.models import OutOfPurposeUseVersion, Proposal, ReviewComment
 from records.planning.deadlines import Deadlines
 from records.planning.draft_deadlines import deadline_of
 from records.planning.procedures import reviewed_procedures
-from records.proposals.forms.steps import AcceptForm, HandOnForm, WithoutFieldsForm
+from records.proposals.forms.steps import AcceptForm, HandOnForm
 from records.proposals.late_filings import LateFiling, late_filing
 from records.proposals.self_approvals import HANDING_ON, self_approver_of, was_requested_by
 from records.proposals.services import settling, steps
 from records.proposals.services.authorship import is_own_work
 from records.proposals.services.errors import WrittenByAnother
-from records.proposals.views.base import review_route
 from records.proposals.views.step_base import StepView
 from records.register.facts import require_current
 from records.register.services.revisions import is_untouched
@@ -37,7 +36,7 @@ from records.review.checks.running import Checks, check_file
 from records.review.services.comments import Part, Place, comment_on_proposal
 from records.review.services.completeness import missing_fields, require_complete
 from records.sheets import buffering
-from records.states import UNDER_REVIEW, Status
+from records.states import Status
 from registry.cells.filing import Filing
 from registry.cells.forms import ReviewForm
 from registry.cells.lines import PlacedComment, SheetLine
@@ -45,6 +44,7 @@ from registry.cells.views import ReviewView
 from registry.duplicates import near_duplicates
 from registry.misfits.relations import foreseen
 from registry.procedure.approvals import require_same_owner
+from web.forms import StepForm
 from web.obstacles import Obstacle
 from web.steps import Link
 
@@ -53,7 +53,7 @@ class FilingView(StepView):
     """The proposal on its sheets, open at the tab `?sheet=`, with the marks 事後届出 and 自己承認."""
 
     template_name = "records/filings/filing.html"
-    form_class: type[WithoutFieldsForm] = HandOnForm
+    form_class: type[StepForm] = HandOnForm
     form_takes = {"late": "late"}
 
     @cached_property
@@ -108,7 +108,7 @@ class FilingView(StepView):
     def get_sheets(self) -> list[RecordSheet]:
         return []
 
-    def page_context(self, form: WithoutFieldsForm) -> dict[str, Any]:
+    def page_context(self, form: StepForm) -> dict[str, Any]:
         return super().page_context(form) | {
             "related": reviewed_procedures(self.proposal, self.records, self.user),
             "checks": self.checks,
@@ -135,11 +135,16 @@ class HandOnView(FilingView):
                 return Link("記録票を修正", mends[0].url)
         return Link("記録票を修正", sheet_url(self.records[0]))
 
-    def page_context(self, form: WithoutFieldsForm) -> dict[str, Any]:
+    def perform(self, form: StepForm) -> object:
+        if self.proposal.return_reason and self.get_filing().open:
+            raise DomainError("未対応のコメントがあります。すべてのコメントについて、修正または回答してください。")
+        return super().perform(form)
+
+    def page_context(self, form: StepForm) -> dict[str, Any]:
         unsaved = buffering.unsaved(self.user, [*self.records, *self.proposal.papers.in_use()])
         filing = self.get_filing()
         record = filing.shown.record if isinstance(filing.shown, RecordSheet) else None
-        elsewhere = [one for one in unsaved if one.row != record]
+        elsewhere = [part for part in unsaved if part.row != record]
         return super().page_context(form) | {
             "filing": filing,
             "return_reason": own_reason(self.proposal, self.comments),
@@ -199,7 +204,7 @@ class ApproveProposalView(ProposalReviewView):
     def send_back(self, reason: str) -> None:
         steps.send_back_proposal(self.proposal, reason=reason, actor=self.user)
 
-    def page_context(self, form: WithoutFieldsForm) -> dict[str, Any]:
+    def page_context(self, form: StepForm) -> dict[str, Any]:
         return super().page_context(form) | {"approves_own": was_requested_by(self.proposal, self.user)}
 
 
@@ -231,22 +236,16 @@ def review_proposal(request: HttpRequest, pk: int) -> HttpResponseBase:
     return view.as_view()(request, pk=pk)
 
 
-class SendBackProposalView(StepView):
-    """The review has 差戻し. This route keeps its POST, and its page for a 諮問 that the council has deferred."""
+class ReturnProposalView(StepView):
+    """For a 諮問 that the council has deferred. A proposal under review is returned on the review's page."""
 
-    service = steps.send_back_proposal
+    service = steps.return_proposal
     submit_label = "差戻し"
     is_destructive = True
-    explanation = "理由を添えて、課の担当に戻します。"
-    success_message = "担当へ差し戻しました。"
-
-    def get(self, request: HttpRequest, *args: object, **kwargs: object) -> HttpResponse:
-        if self.proposal.status in UNDER_REVIEW:
-            return go_to(request, review_route(self.proposal), pk=self.proposal.pk)
-        return super().get(request, *args, **kwargs)
-
-
-class ReturnProposalView(SendBackProposalView):
-    service = steps.return_proposal
     explanation = "理由を添えて、所管課に戻します。修正後は、改めて課長の承認が必要です。"
     success_message = "所管課へ差し戻しました。"
+
+    def get(self, request: HttpRequest, *args: object, **kwargs: object) -> HttpResponse:
+        if self.proposal.status == Status.SUBMITTED:
+            return go_to(request, "accept_proposal", pk=self.proposal.pk)
+        return super().get(request, *args, **kwargs)

@@ -2,19 +2,17 @@
 
 from typing import Any
 
-from django.db import transaction
 from django.db.models import QuerySet
 from django.utils.functional import cached_property
 
 from common.municipality import localize
 from records.filings.sheets import RecordSheet
 from records.models import Proposal, RecordVersion
-from records.proposals.forms.steps import ReasonForm, WithoutFieldsForm
-from records.proposals.services.locks import file_version, require_version
+from records.proposals.forms.steps import ReasonForm
 from records.review.services import inquiries
 from registry.coming import merge_notes
-from web import page_versions
 from web.editing import ServiceFormView
+from web.forms import StepForm
 
 
 class StepView(ServiceFormView):
@@ -25,7 +23,7 @@ class StepView(ServiceFormView):
 
     queryset: QuerySet = Proposal.objects.select_related("department__parent")
     template_name = "records/step.html"
-    form_class: type[WithoutFieldsForm] = ReasonForm
+    form_class: type[StepForm] = ReasonForm
     context_object_name = "row"
     warns_of_inquiries = False
 
@@ -39,29 +37,13 @@ class StepView(ServiceFormView):
         """Those that the page shows."""
         return self.proposal.records()
 
-    @cached_property
-    def version(self) -> str:
-        """Of the proposal with all its sheets and papers."""
-        return file_version(self.proposal)
-
-    def get_initial(self) -> dict[str, Any]:
-        """The version is read before the sheets, so that a write in between makes the page stale."""
-        return {"version": self.version}
-
-    @transaction.atomic
-    def perform(self, form: WithoutFieldsForm) -> object:
-        """A released POST has only the field `version`, which cannot say what changed."""
-        if not page_versions.is_required(self.request):
-            require_version(self.proposal, form.cleaned_data["version"])
-        return super().perform(form)
-
     def get_next_url(self, result: object) -> str:
         return self.proposal.get_absolute_url()
 
     def get_success_message(self, result: object) -> str:
         return localize(self.success_message)
 
-    def page_context(self, form: WithoutFieldsForm) -> dict[str, Any]:
+    def page_context(self, form: StepForm) -> dict[str, Any]:
         return {
             "proposal": self.proposal,
             "warning": inquiries.warning(self.proposal) if self.warns_of_inquiries else "",

@@ -6,12 +6,13 @@ from django.urls import reverse
 from django.utils.functional import cached_property
 
 from records.models import OutOfPurposeUseVersion, Proposal, RecordVersion
-from records.proposals.forms.steps import ConfirmForm, DecideForm, FulfilForm, RejectForm, ReportForm, WithoutFieldsForm
+from records.proposals.forms.steps import ConfirmForm, DecideForm, FulfilForm, RejectForm, ReportForm
 from records.proposals.services import conditions, settling, steps, undoing
 from records.proposals.views.step_base import StepView
 from records.states import Status
 from registry.procedure.remainders import Scope
 from registry.procedure.views import RemaindersMixin
+from web.forms import StepForm
 
 
 class UndoStepView(RemaindersMixin, StepView):
@@ -146,7 +147,7 @@ class ConfirmProvisionView(ProviderStepView):
     explanation = "提供する側の課として、この目的外利用に支障がないことを確認します。"
     success_message = "提供課の確認を登録しました。"
 
-    def page_context(self, form: WithoutFieldsForm) -> dict[str, Any]:
+    def page_context(self, form: StepForm) -> dict[str, Any]:
         return super().page_context(form) | {"objection_url": reverse("object_to_provision", args=[self.object.pk])}
 
 

@@ -91,21 +91,22 @@ def filled_in(record: Any, undo: str) -> dict[str, Any]:
 
 
 @transaction.atomic
-def undo_contract(record: Any, *, reason: str, actor: Actor, names: Collection[str] | None = None) -> Any:
-    """契約内容の登録の取消し: empty the fields `names` (None: all) that it filled in. Raises NothingToReverse."""
+def undo_contract(record: Any, *, names: Collection[str], reason: str, actor: Actor) -> Any:
+    """契約内容の登録の取消し: empty the fields `names` that it filled in. Raises NothingToReverse."""
     return _empty(record, "undo_contract", names, reason, actor)
 
 
 @transaction.atomic
-def undo_completion(record: Any, *, reason: str, actor: Actor, names: Collection[str] | None = None) -> Any:
+def undo_completion(record: Any, *, names: Collection[str], reason: str, actor: Actor) -> Any:
     """追加入力の取消し: as `undo_contract`. Also raises NotReversible, ValidationError."""
     return _empty(record, "undo_completion", names, reason, actor)
 
 
-def _empty(record: Any, undo: str, names: Collection[str] | None, reason: str, actor: Actor) -> Any:
+def _empty(record: Any, undo: str, names: Collection[str], reason: str, actor: Actor) -> Any:
     record = locked_record(record, actor, undo)
     kind, before, blanks = kind_of(record), columns_of(record), filled_in(record, undo)
-    chosen, period = list(blanks if names is None else names), kind.period(record)
+    chosen = list(names)
+    period = kind.period(record)
     if not chosen or not set(chosen) <= set(blanks):
         raise NothingToReverse("項目")
     for name in chosen:

@@ -12,7 +12,7 @@ from django.urls import reverse
 from django.utils import timezone
 
 from common.views import as_of
-from history import changes
+from history import changes, conflicts
 from history.conflicts import Difference
 from history.errors import StaleEdit
 from history.stories import Story
@@ -42,7 +42,7 @@ from records.register.views import reversals
 from records.review.services.remarks import remarks
 from records.sheets.forms.by_kind import FORMS
 from records.sheets.kinds import RecordKind
-from records.sheets.stale import refuse
+from records.sheets.stale import in_words_of
 from records.states import UNDECIDED
 from registry.coming import timeline_of
 from registry.misfits import queries as misfits
@@ -197,4 +197,5 @@ class CorrectRecordView(RecordFormView):
         return self.call_service(values=form.values(), same_company=company_answer(form), **given)
 
     def compare(self, form: Any, conflict: StaleEdit) -> list[Difference]:
-        return refuse(form, conflict)
+        conflicts.refuse(form, conflict)
+        return conflicts.conflicts(form, conflict.current, form._meta.fields, in_words_of(conflict.current))

@@ -1,27 +1,14 @@
-"""コメントの入力らん: a box at each field for a reviewer, a tick beside each comment for the department."""
+"""コメントの入力らん: a tick beside each comment for the department."""
 
 from collections.abc import Iterable
-from typing import Any
 
 from django import forms
 from django.forms.boundfield import BoundField
 
-from common.forms import WardForm
-from records.models import CommentState, ReviewComment
-from records.review.services.comments import Place
-from web.forms import text_box
+from records.models import ReviewComment
+from registry.cells.states import CommentState
 
 ANSWER = "answer_"  # begins the name of a tick box; the number of its comment follows
-
-
-class CommentsForm(WardForm):
-    """コメント on one part of a file: boxes with the names that the fields have in its editor."""
-
-    def __init__(self, *args: Any, places: Iterable[Place], **kwargs: Any) -> None:
-        super().__init__(*args, **kwargs)
-        for place in places:
-            self.fields[place.name] = text_box(f"{place.label}へのコメント", 2, required=False)
-        self.optional_notes = dict.fromkeys(self.fields, "")
 
 
 class AnswerField(forms.BooleanField):

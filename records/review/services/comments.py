@@ -9,10 +9,11 @@ from django.db import transaction
 from history.writing import Actor, Write
 from organization.locks import locked
 from organization.models import User
-from records.models import CommentState, Paper, Proposal, RecordVersion, ReviewComment
+from records.models import Paper, Proposal, RecordVersion, ReviewComment
 from records.models.about import column_of
 from records.states import UNDER_REVIEW, Status
 from registry.cells import services as cells
+from registry.cells.states import CommentState
 
 Part = RecordVersion | Paper | Proposal
 
@@ -23,7 +24,6 @@ class Place(NamedTuple):
     name: str
     label: str
     text: str
-    box: str = ""  # unused; released callers pass it
 
 
 @transaction.atomic

@@ -1,4 +1,4 @@
-"""The editor's form for each kind of record."""
+"""The form with all fields of each kind of record."""
 
 from records.sheets.forms.linkage import LinkageForm
 from records.sheets.forms.out_of_purpose import OutOfPurposeForm

@@ -1,4 +1,4 @@
-"""The two questions on 要配慮個人情報 and 特定個人情報, in the editors and on a page of their own."""
+"""The two questions on 要配慮個人情報 and 特定個人情報, in a sheet's form and on a page of their own."""
 
 from typing import Any
 

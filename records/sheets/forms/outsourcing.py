@@ -4,10 +4,7 @@ from typing import Any
 
 from django import forms
 
-from records.contracts.companies import QUESTION
-from records.contracts.forms.company_question import MARKER, ask_company
-from records.interview import stored
-from records.interview.script import questions
+from records.contracts.forms.company_question import ask_company
 from records.models import OutsourcingVersion
 from records.models.outsourcings import Arrangement
 from records.sheets.forms.parts import PARTNER_HELP, PERIOD_HELP, PERIOD_NOTES, PeriodForm
@@ -67,40 +64,9 @@ class OutsourcingForm(PeriodForm, RecordForm):
 
     def __init__(self, *args: Any, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
-        if self.instance.is_change and self.instance.valid_from is None:
-            self._ask_company()
         if kwargs.get("asks_reason"):
-            self.fields[MARKER] = forms.CharField(widget=forms.HiddenInput, required=False, initial="1")
             advice = "途中から別の事業者に替わった場合は、正誤ではなく、変更の案件を作成してください。"
             ask_company(self, self.instance, advice)
-
-    def _ask_company(self) -> None:
-        question = questions()[QUESTION]
-        names = list(self.fields)
-        self.fields["contractor"] = forms.ChoiceField(
-            label=question.ask,
-            choices=[(code, choice.label) for code, choice in question.choices.items()],
-            required=False,
-            initial=next(iter(question.answer(self.instance)), ""),
-            widget=forms.RadioSelect({"class": "boxes-v"}),
-            help_text=question.example,
-        )
-        self.optional_notes = self.optional_notes | {"contractor": "名称を変更した場合"}
-        self.order_fields([*names[: names.index("partner_name") + 1], "contractor"])
-
-    def answers(self) -> stored.Stored | None:
-        answer = self.cleaned_data.get("contractor")
-        return stored.read(self.instance.answers) | {QUESTION: [answer]} if answer else None
-
-    def clean_arrangement(self) -> str:
-        """A released program does not send the field, and must not empty it."""
-        return str(self.cleaned_data["arrangement"] if "arrangement" in self.data else self.instance.arrangement)
-
-    @property
-    def later_fields(self) -> tuple[str, ...]:
-        """A new outsourcing has no contract yet; records.services.contracts takes these after the acceptance."""
-        signed = () if self.instance.is_change else ("contract_number", "clauses_signed_on")
-        return (*signed, "return_certificate_on")
 
     def clean(self) -> dict[str, Any]:
         """The contract ends after it begins."""

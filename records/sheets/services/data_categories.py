@@ -1,4 +1,4 @@
-"""A department's answers on 要配慮個人情報 and 特定個人情報, for a record that has left the editor."""
+"""A department's answers on 要配慮個人情報 and 特定個人情報, for a record that is no longer a draft."""
 
 from collections.abc import Mapping
 from typing import Any

@@ -23,7 +23,7 @@ from records.filings.topics import day_field
 from records.interview.cells import cell_of
 from records.proposals.services import drafting, settling, steps
 from records.register.services import amending
-from records.register.services.reversals import undo_contract
+from records.register.services.reversals import filled_in, undo_contract
 from records.review.services.comments import Place, answering_comments, comment_on_proposal
 from records.sheets.kinds import KINDS, LINKAGE, OUT_OF_PURPOSE
 from records.states import Route
@@ -35,6 +35,7 @@ from tests.ending import end_transaction
 from tests.organization.factories import person
 from tests.organization.one_officer import choose_one_officer
 from tests.records import contracts
+from tests.records.contracts import approve_as_shown
 from tests.records.factories import CONFIRMED, UNDER_THE_ACT, VALUES, migrated, the_record, token
 from tests.registry.factories import registered_activity
 
@@ -287,7 +288,7 @@ def test_a_number_typed_in_may_is_not_part_of_januarys_renewal(ward, travel):
     batch = renewals.renew_contracts(ward.department, marks=marks, lock=0, actor=ward.clerk)
     renewals.request_renewal(batch, actor=ward.clerk)
     travel(date(2027, 1, 13))
-    renewals.approve_renewal(batch, actor=ward.head)
+    approve_as_shown(batch, actor=ward.head)
     travel(date(2027, 1, 20))
     changed = accept(ward, edit(grown.replaced_by.get(), ward.clerk, items="氏名、電話番号"))
     travel(date(2027, 5, 10))
@@ -309,7 +310,7 @@ def test_a_number_typed_in_may_is_not_part_of_januarys_renewal(ward, travel):
     assert "終了する" in end
     assert end.endswith("承認 収納課 承認者 R9.1.13")
 
-    undo_contract(renewed, reason="別の契約の番号", actor=ward.clerk)
+    undo_contract(renewed, names=filled_in(renewed, "undo_contract"), reason="別の契約の番号", actor=ward.clerk)
     page = history_of(renewed, ward.auditor)
     assert page.credit("contract") == ("年度更新", "承認者")
     assert page.step("取消し").removed == ["五月番号"]
@@ -320,7 +321,7 @@ def test_a_late_entry_on_the_version_before_names_that_version(ward, travel):
     former = contracts.contract(ward.department, "封入", date(2027, 3, 31), end=typed_date("R9.3.31"))
     marks = {former.pk: renewals.Mark("renew", "", date(2027, 4, 1), date(2028, 3, 31))}
     batch = renewals.renew_contracts(ward.department, marks=marks, lock=0, actor=ward.clerk)
-    renewals.approve_renewal(renewals.request_renewal(batch, actor=ward.clerk), actor=ward.head)
+    approve_as_shown(renewals.request_renewal(batch, actor=ward.clerk), actor=ward.head)
     travel(date(2027, 4, 9))
     former.refresh_from_db()
     values = {"return_certificate_on": typed_date("R9.4.2")}

@@ -346,12 +346,9 @@ def record_contract(ward, record):
     return partial(contracts.record_contract, record, values=values, lock=record.lock)
 
 
-plain(
-    reversals.undo_contract,
-    "outsourcings",
-    when=lambda rows, one: one.contract_to or one.return_certificate_on,
-    after=["record_contract"],
-)
+@step("outsourcings", when=lambda rows, one: one.contract_to or one.return_certificate_on, after=["record_contract"])
+def undo_contract(ward, record):
+    return partial(reversals.undo_contract, record, names=reversals.filled_in(record, "undo_contract"), reason=REASON)
 
 
 @step(

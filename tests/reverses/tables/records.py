@@ -14,6 +14,7 @@ from records.register.services import amending, consents, endings, record_ends, 
 from records.sheets.kinds import OUT_OF_PURPOSE, OUTSOURCING
 from records.surveys.services import answering, surveying
 from tests.files.conftest import SAMPLES
+from tests.records.contracts import approve_as_shown
 from tests.records.factories import token
 from tests.records.survey_factories import answered
 from tests.registry.factories import registered_activity
@@ -102,7 +103,9 @@ RECORDS = [
         "complete_record",
         outsourcing,
         lambda w: completing.complete_record(w.record, values={"items": "氏名"}, lock=w.record.lock, actor=w.clerk),
-        lambda w: reversals.undo_completion(w.record, reason=REASON, actor=w.clerk),
+        lambda w: reversals.undo_completion(
+            w.record, names=reversals.filled_in(w.record, "undo_completion"), reason=REASON, actor=w.clerk
+        ),
     ),
     Pair(
         "record_contract",
@@ -110,7 +113,9 @@ RECORDS = [
         lambda w: contracts.record_contract(
             w.record, values={"contract_to": typed_date("R8.2.28")}, lock=w.record.lock, actor=w.clerk
         ),
-        lambda w: reversals.undo_contract(w.record, reason=REASON, actor=w.clerk),
+        lambda w: reversals.undo_contract(
+            w.record, names=reversals.filled_in(w.record, "undo_contract"), reason=REASON, actor=w.clerk
+        ),
     ),
     Pair(
         "revise_record",
@@ -202,7 +207,7 @@ def return_renewal(w):
 
 
 def approve_renewal(w):
-    renewals.approve_renewal(w.batch, actor=w.head)
+    approve_as_shown(w.batch, actor=w.head)
 
 
 def undo_renewal(w):

@@ -66,7 +66,7 @@ class SecondPressMiddleware(Middleware):
     def process_view(
         self, request: HttpRequest, view: object, args: Sequence[object], kwargs: Mapping[str, object]
     ) -> HttpResponse | None:
-        if request.method != "POST" or page_action(request) in PUBLIC_PAGES:  # such as signing in and out
+        if request.method != "POST" or page_action(request) in PUBLIC_PAGES or not request.user.is_authenticated:
             return None
         opening = page_tokens.sent_opening(request)
         if opening is None:

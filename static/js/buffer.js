@@ -9,7 +9,7 @@ const ADDRESS = "/buffer/";
 const FIELD = "buffered_as";
 const SESSION_ENDED = "ログインの期限が切れました。このまま送信すると、ログイン後に続きから操作できます。";
 const NO_PLACE = "一時保存の後に画面の内容が変更されたため、つぎの入力は復元できません。必要な部分をコピーしてください。";
-const TOKENS = ["csrfmiddlewaretoken", "page_token"];
+const TOKENS = "[name=csrfmiddlewaretoken], [name=page_token]";
 const ANEW_EACH_TIME = /token$|^field_labels$/;
 const TYPED_INTO = "textarea, select, input:not([type=hidden], [type=file], [type=password], [type=submit])";
 
@@ -77,7 +77,7 @@ class FormBuffer {
       refreshToken(this.form);
       const body = new FormData();
       for (const field of Object.entries({ [FIELD]: opening, typed })) body.append(...field);
-      for (const name of TOKENS) body.append(name, this.form.elements[name].value);
+      for (const token of this.form.querySelectorAll(TOKENS)) body.append(token.name, token.value);
       const answer = await this.ask({ method: "POST", body }).catch(() => ({ status: 503 }));
       if (answer.ok) return typed && this.say(savedNow(), "ok");
       if (answer.status === 401) return this.say(SESSION_ENDED, "ng");

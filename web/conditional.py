@@ -4,6 +4,7 @@ from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
 from typing import cast
 
+from django.core.exceptions import ValidationError
 from django.forms.boundfield import BoundField
 
 from common.follow_ups import (
@@ -19,6 +20,7 @@ from web.forms import CaseForm
 
 __all__ = ["AskingRadios", "AskingSelect", "ConditionalForm", "Group"]
 _MOST_NAMED = 2
+_LEFT_OVER = "left_over"
 
 
 @dataclass(frozen=True)
@@ -32,11 +34,13 @@ class Group:
     hint: str
     after: str
     is_folded: bool
-    marker: str  # the name by which its page says that it showed the group only on demand
+    marker: str  # the name by which its page says that it `needs_answer`
 
     @property
-    def has_errors(self) -> bool:
-        return any(field.errors for field in self.fields)
+    def needs_answer(self) -> bool:
+        """Whether a refusal asks for one of its fields. The group is then in view and counts, whatever is chosen."""
+        errors = [error for field in self.fields for error in field.errors.as_data()]
+        return any(error.code != _LEFT_OVER for error in errors)
 
 
 class ConditionalForm(CaseForm):
@@ -73,7 +77,7 @@ class ConditionalForm(CaseForm):
     def full_clean(self) -> None:
         left_over = []
         for number, (key, _, names) in enumerate(self.GROUPS, start=1):
-            if self._marker(key) in self.data and not self._is_asked(number):
+            if not self._is_asked(number) and self._marker(key) not in self.data:
                 fields = self._fields_of_group(names)
                 if typed := list(filter(is_typed, fields)):
                     left_over += [(number, field) for field in typed]
@@ -90,7 +94,8 @@ class ConditionalForm(CaseForm):
         if questions and not names.isdisjoint(self.changed_data):
             self.errors.pop(field.name, None)
             cause = f"「{field.label}」は、「{questions[0].label}」で選択した内容には使わない欄です。"
-            self.add_error(field.name, f"{cause}空欄にするか、{_other_choice(questions[0], number)}ください。")
+            message = f"{cause}空欄にするか、{_other_choice(questions[0], number)}ください。"
+            self.add_error(field.name, ValidationError(message, code=_LEFT_OVER))
 
     def _marker(self, key: str) -> str:
         return self.add_prefix(f"{key}-group")

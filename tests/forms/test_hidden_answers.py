@@ -122,10 +122,9 @@ def test_the_reason_of_a_saved_refusal_does_not_pass_to_a_disclosure(desk):
     assert press(desk.clerk, desk.case, **SUBMIT | BLANKS | {"kind": "full", "reason": ""}).status_code == 303
 
 
-def test_a_released_post_keeps_its_choice_and_its_text(desk):
+def test_a_text_that_was_left_over_is_refused_again_when_it_is_sent_again(desk):
     served = form_at(Visitor(desk.people.clerk), reverse("decide_request", args=[desk.case.pk]))
-    typed = {"kind": "full", "is_as_wished": "yes", "phrase": desk.phrase.pk, "reason": "見本の事情"}
-    assert served.send(typed, without=("-group",)).status_code == 303
-    reason = desk.case.outcomes.get().opened("reason")
-    assert WORDS in reason
-    assert "見本の事情" in reason
+    refusal = served.send({"kind": "full", "is_as_wished": "yes", "reason": "見本の事情"})
+    page = Page(served.page.url, refusal)
+    again = Served(served.visitor, page, page.primary()[0]).send()
+    assert [(one.status_code, UNASKED in one.text) for one in (refusal, again)] == [(422, True)] * 2

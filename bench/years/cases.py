@@ -21,7 +21,16 @@ from disclosures.execution.services import executing
 from disclosures.kinds import RequestKind
 from disclosures.letters import services as letters
 from disclosures.letters.subjects import subjects_of
-from disclosures.models import DisclosureRequest, Intake, LetterKind, Method, OutcomeKind, ProofKind, RequesterKind
+from disclosures.models import (
+    DisclosureRequest,
+    IdentityProof,
+    Intake,
+    LetterKind,
+    Method,
+    OutcomeKind,
+    ProofKind,
+    RequesterKind,
+)
 from disclosures.requesters.services.people import Proof, look_at_requester
 from files.forms import Upload
 from history.writing import SYSTEM
@@ -72,8 +81,10 @@ def closed_request(department: Department, day: date) -> DisclosureRequest:
         case, kind=OutcomeKind.FULL, decided_on=day, scope=deciding.Scope(), reason="", on=day, actor=SYSTEM
     )
     _send_decision(DisclosureRequest.objects.get(pk=case.pk), day)
-    values = {"method": Method.READING, "applied_on": day, "executed_on": day, "fee": 0, "paid_on": None}
-    executing.execute_disclosure(outcome, values=values, copy=None, on=day, actor=SYSTEM)
+    values = {"method": Method.READING, "applied_on": day, "executed_on": day, "fee": 0}
+    values["identity_proof"] = IdentityProof.OTHER
+    documents = list(outcome.documents.all())
+    executing.execute_disclosure(outcome, values=values, copy=None, documents=documents, on=day, actor=SYSTEM)
     return closing.close_request(case, retention_years=KEPT_YEARS, on=day, actor=SYSTEM)
 
 

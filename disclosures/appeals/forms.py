@@ -6,7 +6,7 @@ from typing import Any, cast
 from django import forms
 from django.utils import timezone
 
-from common.explicit_answers import ask, question, was_asked
+from common.explicit_answers import question
 from disclosures.appeals import searches, verdicts
 from disclosures.appeals.agents import Agent
 from disclosures.appeals.decisions import Part, documents_of, drafted_on, in_force, parts_after, parts_before
@@ -17,7 +17,9 @@ from disclosures.appeals.rules import NOTICES, as_ruled, results_allowed
 from disclosures.appeals.services.parties import Person
 from disclosures.cases.holders import Holders, Organ
 from disclosures.decisions.forms.documents import DocumentsForm
+from disclosures.decisions.forms.titles import CheckedTitlesField
 from disclosures.decisions.outcomes import SHOWING, outcomes_of
+from disclosures.decisions.titles import untold_after
 from disclosures.models import (
     Appeal,
     AppealParty,
@@ -66,7 +68,7 @@ class PersonForm(CaseForm):
         ]
 
     def clean_who(self) -> str:
-        """A released POST names the requester by an empty value."""
+        """Return nothing for the requester, who has no row and no name of their own here."""
         who: str = self.cleaned_data["who"]
         return "" if who == _REQUESTER else who
 
@@ -210,7 +212,7 @@ def _verdict_on(words: str | None) -> str:
 
 
 class VerdictsForm(CaseForm):
-    """With a choice for each withheld part, after the field `parts_follow`. A released POST has none of them."""
+    """With a choice for each withheld part, after the field `parts_follow`."""
 
     parts_follow: str
     parts_note: str
@@ -241,7 +243,7 @@ class VerdictsForm(CaseForm):
         given, opened = self.cleaned_data, {}
         answers = [(given.pop(f"part_{at}", ""), given.pop(f"opens_{at}", "")) for at in range(len(self.parts))]
         if not any(verdict or words for verdict, words in answers):
-            if not (self.parts and was_asked(self, "part_0")):
+            if not self.parts:
                 return given
             if (implied := self.implied_parts()) is not None:
                 return given | {"opened": implied}
@@ -281,8 +283,6 @@ class RuleAppealForm(VerdictsForm):
 
     def __init__(self, *args: Any, appeal: Appeal, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
-        if self.data.get("ruling") == Ruling.WITHDRAWN:  # as it was released
-            cast(forms.ChoiceField, self.fields["ruling"]).choices = Ruling.choices
         if appeal.outcome_id is not None:
             del self.fields["grants_all"], self.fields["finding"]
         if approval_mode() != Mode.NONE:
@@ -299,7 +299,7 @@ class RuleAppealForm(VerdictsForm):
         """Show the 答申 beside each question, and add the choice that adopts all of it."""
         self.advised = appeal.report_conclusion
         self.advised_parts = verdicts.opened_in(appeal, verdicts.REPORTED)
-        if self.advised and self.data.get("ruling") != Ruling.WITHDRAWN:
+        if self.advised:
             adoption = (_AS_ADVISED, f"答申のとおり（{appeal.get_report_conclusion_display()}）")
             cast(forms.ChoiceField, self.fields["ruling"]).choices = [adoption, *_RULINGS]
         if self.advised_parts is None:
@@ -348,7 +348,6 @@ class StayForm(CaseForm):
 
 class StayDecisionForm(StayForm):
     result = question("申立てに対する決定", [(_GRANTED, "執行停止をする"), ("refused", "執行停止をしない")])
-    result.required = True
     note = text_box(
         "理由",
         required=False,
@@ -433,7 +432,7 @@ class ReportAppealForm(VerdictsForm):
         if self.parts:
             cast(forms.ChoiceField, self.fields["conclusion"]).choices = [("", "部分ごとの判断のとおり"), *_RULINGS]
         else:
-            ask(self.fields["conclusion"])
+            self.fields["conclusion"].required = True
 
     def clean_pdf(self) -> bytes:
         """Its content; without a file, the one that is kept stays."""
@@ -487,7 +486,11 @@ class RedecideForm(DocumentsForm):
             self.fields["decided_on"].help_text = "空欄のときは、通知書の決裁の日が、決定した日になります。"
         if appeal.draft_ruling:  # the 決裁 gives both their day
             del self.fields["decided_on"], self.fields["notified_on"]
-        self.order_fields(["kind", "withheld", "reason", "decided_on", "notified_on"])
+        if untold := untold_after(appeal, self.documents):
+            self.fields["checked_titles"] = checked_titles = CheckedTitlesField()
+            checked_titles.offer(untold)
+            self.optional_notes = self.optional_notes | {"checked_titles": "開示しない部分があるときは必須"}
+        self.order_fields(["kind", "withheld", "checked_titles", "reason", "decided_on", "notified_on"])
 
     @staticmethod
     def of(appeal: Appeal) -> dict[str, Any]:
@@ -533,4 +536,5 @@ class RedecideForm(DocumentsForm):
         """The service's arguments."""
         given = self.cleaned_data
         names = ("kind", "decided_on", "reason", "notified_on")
-        return {name: given.get(name) for name in names} | {"withheld": given["parts"]}
+        about_documents = {"withheld": given["parts"], "checked_titles": given.get("checked_titles", ())}
+        return {name: given.get(name) for name in names} | about_documents

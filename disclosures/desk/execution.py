@@ -1,12 +1,8 @@
 """開示の実施 at the desk: the same button may close the request."""
 
-from copy import deepcopy
-
-from django import forms
 from django.db import transaction
 
-from disclosures.cases.forms.closing import CloseForm
-from disclosures.cases.last_letter import is_finished, usual_years
+from disclosures.cases.last_letter import is_finished, years_field
 from disclosures.cases.open_points import refusals
 from disclosures.cases.services.closing import awaited_executions, close_request
 from disclosures.execution.forms.handover import ExecuteDisclosureForm
@@ -20,22 +16,19 @@ class ExecuteAndClose(ExecuteDisclosureView):
     def get_form(self, form_class: object = None) -> ExecuteDisclosureForm:
         form: ExecuteDisclosureForm = super().get_form()
         case = self.subject
-        if not (refusals(case) or case.fee_owed or form.leaves_some) and len(awaited_executions(case)) <= 1:
-            form.fields["closes"] = forms.BooleanField(required=False, widget=forms.HiddenInput)  # of a released POST
-            if case.status != RequestStatus.OPEN or form.data.get("closes"):
-                years = deepcopy(CloseForm.base_fields["retention_years"])
-                years.required = bool(form.data.get("closes"))
-                years.initial = usual_years(case)
-                years.help_text = "翌年度の4月1日から起算します。空欄の場合は、請求を終了しません。"
-                form.fields["retention_years"] = years
-                form.optional_notes = form.optional_notes | {"retention_years": "あわせて終了するとき"}
+        is_last = not (refusals(case) or case.fee_owed or form.leaves_some) and len(awaited_executions(case)) <= 1
+        if is_last and case.status != RequestStatus.OPEN:
+            years = years_field(case)
+            years.help_text = "翌年度の4月1日から起算します。空欄の場合は、請求を終了しません。"
+            form.fields["retention_years"] = years
+            form.optional_notes = form.optional_notes | {"retention_years": "あわせて終了するとき"}
         return form
 
     @transaction.atomic
     def perform(self, form: ExecuteDisclosureForm) -> Execution:
         execution: Execution = super().perform(form)
         years = form.cleaned_data.get("retention_years")
-        if years and (form.cleaned_data["closes"] or (form.is_from_page and is_finished(execution.case, self.today))):
+        if years and is_finished(execution.case, self.today):
             close_request(self.subject, retention_years=years, on=self.today, actor=self.user)
             self.has_closed = True
         return execution

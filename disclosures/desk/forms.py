@@ -16,10 +16,12 @@ from common.rows import Column, RowsFormField
 from disclosures.cases import related_rows
 from disclosures.decisions.forms.deciding import ABSENT_FIELDS, ABSENT_SECTION, DecideRequestForm
 from disclosures.decisions.forms.documents import DocumentsForm
+from disclosures.decisions.forms.titles import CheckedTitlesField
 from disclosures.decisions.outcomes import DECIDED_APART, SHOWING, WITHHOLDING, draft_of, outcomes_of, under_revision
 from disclosures.decisions.purposes import named_purposes
 from disclosures.decisions.services.deciding import is_held_by_nobody
 from disclosures.decisions.services.documents import undecided_rows
+from disclosures.decisions.titles import needs_check
 from disclosures.desk import senders
 from disclosures.kinds import RequestKind
 from disclosures.letters import blanks, defaults, values
@@ -51,7 +53,8 @@ class NumberForm(ConditionalForm):
     @property
     def first_fields(self) -> list[BoundField]:
         """Without those that stand with the letter."""
-        return [field for field in super().first_fields if field.name not in ("number", *senders.NAMES)]
+        with_letter = ("number", "checked_titles", *senders.NAMES)
+        return [field for field in super().first_fields if field.name not in with_letter]
 
     @property
     def sender_fields(self) -> list[BoundField]:
@@ -94,6 +97,16 @@ class DecisionForm(NumberForm, DecideRequestForm):
         if case.kind != RequestKind.DISCLOSURE:  # the department reads the decision, not the letter
             self.fields["reason"].required = True
             self.fields["reason"].help_text = "応じるときは、その内容も入力します。通知書に記載し、所管課に表示します。"
+
+    def titles_to_check(self, draft: Outcome) -> BoundField | None:
+        """Return the boxes for the titles as the previewed draft has them, if its notice needs their check."""
+        documents = [document for document in undecided_rows(draft.case) if draft.covers(document)]
+        if not (documents and needs_check(draft.kind, hides_titles=draft.hides_titles)):
+            return None
+        cast(CheckedTitlesField, self.fields["checked_titles"]).offer(documents)
+        self.needed |= {"checked_titles"}
+        del self.optional_notes["checked_titles"]
+        return self["checked_titles"]
 
     def _document_of(self, part: Withholding) -> Document:
         return cast(dict[str, Document], self.documents)[str(part.document_id)]
@@ -146,7 +159,7 @@ class FoundForm(DocumentsForm):
         rows = self.rows_of(case, undecided_rows(case))
         seen = case.key.digest(json.dumps(rows).encode())
         super().__init__(sent, initial=rows | {"seen": seen}, case=case)
-        self.is_replaced = self["seen"].data not in (None, seen)
+        self.is_replaced = bool(sent) and self["seen"].data != seen
         tables = [one for one in self.visible_fields() if self["seen"].data == seen]
         self.is_bound = any(_cells(one, one.data) != _cells(one, one.initial) for one in tables)
         self.is_open = self.is_bound or self.is_replaced or any(TO_FILL in one["reason"] for one in rows["withheld"])
@@ -249,13 +262,13 @@ class RowsForm(LetterForm):
         for blank in self._blanks_in(line):
             self.fields[name := next(names)].initial = known.of(blank)
             yield name
-        if TO_FILL not in line and not (fact == "copy_cost" and fact in self.fixed):  # it follows the sheets
+        follows_sheets = fact == "copy_cost" and fact in self.fixed
+        if not (TO_FILL in line or follows_sheets or value_fields):
             self.drafted[name] = line
             initial = (known.place() or said) if fact == "office" else said
             self.fields[name] = forms.CharField(label=_heading(line), required=False, max_length=400, initial=initial)
             self.needed |= {name}
-            if not value_fields:  # such a line is changed by its values; a program may still send its text
-                yield name
+            yield name
 
     def _blanks_in(self, line: str) -> list[blanks.Blank]:
         return blanks.blanks_of(line, keys=values.blank_names(self.words, line))

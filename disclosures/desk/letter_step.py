@@ -63,7 +63,7 @@ class LetterStep(FormStep):
         self.found = FoundForm(self.sent, case=self.case) if self.decides else None
         self.lock = str(self.stored.lock) if self.stored else ""
         # Another user has saved the letter since this page was opened.
-        self.is_overtaken = self.sent.get("lock", self.lock) != self.lock
+        self.is_overtaken = bool(self.sent) and self.sent.get("lock", "") != self.lock
         super().prepare()
         if self.is_overtaken:
             raise StalePage(refusal=str(StaleEdit(self.stored)))
@@ -117,7 +117,7 @@ class LetterStep(FormStep):
     @transaction.atomic
     def perform(self, form: BaseForm) -> None:
         # A preview that arrives just before the click is not read, so only a whole page counts as seen.
-        if self.letter and (doubts := self._doubts(self.letter)) and self.sent.get("doubts_seen", doubts) != doubts:
+        if self.letter and (doubts := self._doubts(self.letter)) and self.sent.get("doubts_seen") != doubts:
             raise ValidationError(_WEAK_REASON)
         if self.sender_fields:
             senders.remember_sender(form.cleaned_data, actor=self.user)
@@ -163,6 +163,8 @@ class LetterStep(FormStep):
         shown = self._form(None, {field.name: field.data for field in form}) if is_typing else form
         if self.letter:
             show_last_number(shown, "number", LETTERS, self.letter)
+        if self.letter and self.letter.outcome and isinstance(shown, DecisionForm):
+            preview["titles"] = shown.titles_to_check(self.letter.outcome)
         return preview | {
             "form": shown,
             "found": self.found, "letter": self.stored, "lock": self.lock,

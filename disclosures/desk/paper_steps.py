@@ -3,13 +3,16 @@
 from dataclasses import replace
 from typing import NamedTuple
 
+from django.urls import reverse
+
 from disclosures.cases.steps.progress import day_text
 from disclosures.models import LetterKind
+from disclosures.redaction.letters import why_unsendable
 from dispatches.models import Approval, Status
 from dispatches.views.actions import RecordSendingView
 from dispatches.views.mixins import IssueMixin
 from web.editing import FormStep
-from web.steps import Step, current
+from web.steps import Button, Step, current
 
 
 class PaperState(NamedTuple):
@@ -27,6 +30,18 @@ def paper_state(steps: list[Step]) -> PaperState | None:
     """Return the state of the present step's letter between its approval and its sending."""
     step = current(steps)
     return _STATES.get(step.paper.stage) if step and step.paper else None
+
+
+def without_barred_sending(steps: list[Step]) -> list[Step]:
+    """Lead to the cancellation of a letter that must not leave, in place of its printing and sending."""
+    step = current(steps)
+    if step is None or step.paper is None or step.paper.stage != Status.ISSUED:
+        return steps
+    if not (why := why_unsendable(step.paper)):
+        return steps
+    button = Button("書類の取消し", reverse("cancel_dispatch", args=[step.paper.dispatch_key]))
+    barred = replace(step, title=f"{step.paper.get_kind_display()}の取消し", note=why, button=button)
+    return [barred if other is step else other for other in steps]
 
 
 def with_paper_steps(steps: list[Step], view: FormStep | None) -> list[Step]:

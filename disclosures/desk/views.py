@@ -28,7 +28,7 @@ from disclosures.decisions.services.drafts import is_changeable, reopen_decision
 from disclosures.desk import bends
 from disclosures.desk.execution import ExecuteAndClose
 from disclosures.desk.letter_step import KIND, LetterStep
-from disclosures.desk.paper_steps import paper_state, with_paper_steps
+from disclosures.desk.paper_steps import paper_state, with_paper_steps, without_barred_sending
 from disclosures.letters.gaps import why_barred, why_outdated
 from disclosures.letters.latest import offered_letter
 from disclosures.letters.paper_kind import LETTERS, stored_letter
@@ -119,7 +119,7 @@ class RequestDesk(Desk[Letter]):
                 return leading(steps, Step(term), Button(term, url))
         is_dismissed = draft and draft.kind == OutcomeKind.DISMISSED  # which waits for no other step
         steps = sorted(steps, key=lambda one: one.is_open and one.code not in _DECIDING) if is_dismissed else steps
-        return self.with_paper(steps) or steps
+        return without_barred_sending(self.with_paper(steps) or steps)
 
     def form_step(self, step: Step, button: Button) -> FormStep | None:
         name, letter = Route.of(button.url).name, step.paper

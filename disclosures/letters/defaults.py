@@ -3,7 +3,6 @@
 import re
 from collections.abc import Iterable, Mapping
 from datetime import date, timedelta
-from typing import Any
 
 from common import counter
 from common.formfields import WholeDateField
@@ -16,7 +15,7 @@ from disclosures.letters.blanks import Blank, likely_name
 from disclosures.letters.days import section_of
 from disclosures.letters.named_blanks import NAMED
 from disclosures.letters.offer import hours_in
-from disclosures.letters.told import told_by, told_in
+from disclosures.letters.told import told_by
 from disclosures.models import ExecutionPolicy, Letter, LetterKind, Outcome, Revision
 from file_register.defaults import typed_counter
 from file_register.models import PersonalFileVersion
@@ -55,17 +54,6 @@ class Defaults:
     def place(self) -> str:
         """The setting, else the counter that the ファイル簿 names."""
         return self.policy.place or typed_counter(self.since)[0]
-
-
-def first_visit_day(letter: Letter, words: Mapping[str, Any], since: date) -> date:
-    """Where a letter's new date has used up the days that it left for the post, leave the office's usual ones again."""
-    day = letter.paper_day
-    offered = told_in(words, since).offered_days
-    if letter.case.wished_on or not (offered and since < offered[0] <= day):
-        return day
-    lead = ExecutionPolicy.objects.values_list("first_day", flat=True).first()
-    first = OfficeDays().open_day(day + timedelta(days=lead)) if lead else day
-    return first if first <= offered[-1] else day
 
 
 def counter_place(day: date) -> str:

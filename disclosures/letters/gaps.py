@@ -7,16 +7,29 @@ from datetime import date
 from common.regime import Regime
 from common.wareki import format_date
 from disclosures.appeals import papers
+from disclosures.appeals.decisions import documents_of
 from disclosures.cases.holders import is_outside_the_act
 from disclosures.deadlines.services.deadlines import policy_of
 from disclosures.deadlines.terms import open_day
+from disclosures.decisions.titles import untold_after
 from disclosures.kinds import ACT_BEGINS
 from disclosures.letters import offer, sources, values, waiting
 from disclosures.letters.carrying import FACTS
 from disclosures.letters.days import ANNOUNCING, EXECUTE_ON, days_in
-from disclosures.letters.drafting import ACT_CITATION, APPEAL, Words, offer_wording, owes_advice, tells_disclosure
+from disclosures.letters.drafting import (
+    ACT_CITATION,
+    APPEAL,
+    COUNTED_FROM,
+    Words,
+    code_of,
+    decision_code,
+    offer_wording,
+    owes_advice,
+    tells_disclosure,
+)
 from disclosures.letters.told import told_in
-from disclosures.models import DisclosureRequest, Letter, LetterKind
+from disclosures.letters.visit_days import granted_day
+from disclosures.models import DisclosureRequest, Letter, LetterKind, OutcomeKind
 from disclosures.redaction import letters as redaction
 from history.facts import summary
 from organization.municipality import organ_name, signature
@@ -72,6 +85,7 @@ def gaps_of(letter: Letter, words: Words) -> list[Obstacle]:
     wrong += [*_no_period(letter, words), *_wrong_execution_day(letter, words), *sources.departures(letter, words)]
     wrong += [Obstacle.in_field(*fault) for fault in papers.faults(letter, words)]
     wrong += [Obstacle.in_field(*fault) for fault in redaction.quotations(letter, words)]
+    wrong += _unchecked_titles(letter, words)
     return found + blank + [gap for gap in wrong if gap.field not in {one.field for one in blank}]
 
 
@@ -83,6 +97,17 @@ def _blanks_in_case(letter: Letter, words: Words) -> Iterator[Obstacle]:
         if any(is_unfilled(line.rpartition(BAR)[2]) for line in lines):
             problem = "文例に未記入の箇所があります。請求のページの「理由」に入力してください"
             yield Obstacle.in_field(f"text_{key}", sections[key]["heading"], problem, IN_CASE)
+
+
+def _unchecked_titles(letter: Letter, words: Words) -> Iterator[Obstacle]:
+    """After a ruling, titles that no letter has told yet are confirmed where the new decision is entered."""
+    appeal = letter.appeal
+    if appeal is None or appeal.new_kind or code_of(letter) != decision_code(OutcomeKind.PARTIAL):
+        return
+    for section in words["sections"]:
+        if section["key"] == "documents" and untold_after(appeal, documents_of(appeal)):
+            problem = "請求のページで裁決に基づく決定を入力し、件名に開示しない情報がないことを確認してください"
+            yield Obstacle.in_field("text_documents", section["heading"], problem)
 
 
 def _wrong_issuer(letter: Letter, words: Words) -> Iterator[Obstacle]:
@@ -113,6 +138,18 @@ def _wrong_offer(letter: Letter, words: Words) -> Iterator[Obstacle]:
         yield Obstacle.in_field(f"text_{waiting.EXECUTION}", "開示の実施の日", problem)
     for problem in dict.fromkeys(offer.problems_of(offered, letter.paper_day, words.get(values.VALUES, {}))):
         yield Obstacle.in_field(f"text_{waiting.EXECUTION}", "開示を実施できる日時", problem)
+    if problem := _why_nobody_can_come(letter, words, offered):
+        yield Obstacle.in_field(f"text_{waiting.EXECUTION}", "開示を実施できる日時", problem)
+
+
+def _why_nobody_can_come(letter: Letter, words: Words, text: str) -> str:
+    wished_on = granted_day(letter)
+    if wished_on and wished_on < letter.paper_day and COUNTED_FROM not in words and format_date(wished_on) in text:
+        return "請求者の希望する日を経過しています。希望どおりに実施できる旨の記載を改めてください"
+    days = told_in(words, letter.paper_day).offered_days
+    if days and days[-1] == letter.paper_day != wished_on:
+        return "通知書が届いてから来庁できる日がありません。終了の日を、書類の日付より後にしてください"
+    return ""
 
 
 def _named_days(letter: Letter, words: Words, text: str) -> list[date]:

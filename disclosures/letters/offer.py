@@ -79,12 +79,13 @@ def hours_in(text: str) -> dict[str, str]:
     return {name: f"{at // 60}時{at % 60}分".replace("時0分", "時") for name, at in times.items()}
 
 
-def opening_on(text: str, since: date, day: date) -> str:
-    """`text` of a letter that moves from `since` to `day`: a period that would have begun by then begins on `day`."""
+def with_day(text: str, name: str, old: date, new: date) -> str:
+    """Replace the `first_day` or the `last_day` in the text of a letter that stores no values."""
+    ending = "から" if name == "first_day" else "まで"
     lines = text.split("\n")
     for place, line in enumerate(lines):
-        for past in [one for one in days_in(line, since) if one < day and "実施できる日" in line]:
-            lines[place] = lines[place].replace(f"{format_date(past)}から", f"{format_date(day)}から")
+        if ITEM_OF[name] in line:
+            lines[place] = line.replace(format_date(old) + ending, format_date(new) + ending)
     return "\n".join(lines)
 
 

@@ -14,7 +14,7 @@ from disclosures.appeals.proceedings import last_day_of_hearing
 from disclosures.cases import last_letter
 from disclosures.deadlines.notices import is_of_revoked_term
 from disclosures.decisions.services.deciding import first_decidable_day
-from disclosures.letters import cautions, services, sources, typed_texts
+from disclosures.letters import cautions, services, sources, typed_texts, visit_days
 from disclosures.letters.gaps import AFTER_LAPSE
 from disclosures.letters.orphans import orphans_among
 from disclosures.letters.services import decisions
@@ -34,6 +34,7 @@ from disclosures.models import (
     ThirdParty,
 )
 from disclosures.models.choices import RequestStatus
+from disclosures.redaction.letters import why_unsendable
 from disclosures.requesters.services.people import note_visit
 from dispatches.kinds import Description, LayoutUse, Options, PaperKind, finished_page
 from dispatches.models import Dispatch, Way
@@ -119,7 +120,10 @@ class Letters(PaperKind):
         note_visit(row.case, purpose=f"{row.get_kind_display()}の決裁", actor=actor)
 
     def cautions(self, row: Any) -> Iterable[str]:
-        return cautions.warnings_of(row, services.words_of(row))
+        words = services.words_of(row)
+        yield from cautions.warnings_of(row, words)
+        if rule := visit_days.rule_of(row, words):
+            yield rule
 
     def layout_use(self, row: Letter, options: Options) -> LayoutUse | None:
         return typed_texts.layout_use(row)
@@ -138,6 +142,9 @@ class Letters(PaperKind):
             services.follow_return(row, before, on, actor)
         else:
             services.follow_sending(row, before, dispatch.counts_from, on, actor)
+
+    def sending_note(self, row: Letter, dispatch: Dispatch) -> str:
+        return "" if dispatch.sent_on else why_unsendable(row)
 
     def sending_questions(self, row: Letter, on: date) -> dict[str, Field]:
         return last_letter.closing_fields(row, on)

@@ -72,7 +72,6 @@ def doubts(letter: Letter, words: Words) -> Iterator[str]:
         place = "「裁決に基づく決定」の修正" if letter.follows_ruling else "「対象文書と開示しない部分の編集」"
         yield f"「{parts}」を開示しない理由が、{_ASK_FOR_FACTS}請求のページの{place}で記載してください。"
     yield from _wording_doubts(words, texts)
-    yield from _newly_named(letter)
     result = next((kind for kind in _REFUSING if code_of(letter) == decision_code(kind)), None)
     if not letter.follows_ruling and letter.outcome and letter.outcome.kind == OutcomeKind.PARTLY_ACCEPTED:
         result = OutcomeKind.PARTLY_ACCEPTED
@@ -89,14 +88,6 @@ def doubts(letter: Letter, words: Words) -> Iterator[str]:
         yield "対象文書の件名が記載されています。文書があることが分かるため、削除してください（法第81条）。"
     if result == OutcomeKind.REFUSED and hides_titles(letter) and _names_a_document(letter, texts):
         yield "記載しないこととした対象文書の件名が、本文にあります。不開示情報が分からないか確認してください。"
-
-
-def _newly_named(letter: Letter) -> Iterator[str]:
-    """A 部分開示 lists all its documents, also one that the ruling has left withheld as a whole."""
-    if not (letter.follows_ruling and letter.outcome and code_of(letter) == decision_code(OutcomeKind.PARTIAL)):
-        return
-    if letter.outcome.hides_titles or letter.outcome.kind == OutcomeKind.EXISTENCE_REFUSED:
-        yield "元の通知書になかった文書の件名と枚数を記載します。不開示情報が分かる件名は、編集で改めてください。"
 
 
 def _wording_doubts(words: Words, texts: dict[str, str]) -> Iterator[str]:

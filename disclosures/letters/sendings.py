@@ -2,7 +2,7 @@
 
 from collections.abc import Sequence
 from copy import copy
-from datetime import date
+from datetime import date, timedelta
 
 from django.db.models import Model
 
@@ -18,6 +18,8 @@ from disclosures.letters.days import days_in
 from disclosures.letters.drafting import COUNTED_FROM, Words
 from disclosures.letters.named_blanks import NAMED
 from disclosures.letters.subjects import ABOUT, PARTY_LETTERS, REPEATED, subjects_of
+from disclosures.letters.told import told_in
+from disclosures.letters.visit_days import granted_day, time_to_come
 from disclosures.letters.waiting import EXECUTION
 from disclosures.models import Letter, LetterKind, LetterStatus
 from dispatches import kinds
@@ -118,6 +120,7 @@ def require_timely(letter: Letter, words: Words, day: date) -> None:
     replaced = replaced_by(letter)
     if (replaced and replaced.counts_from) or (letter.kind == LetterKind.DECISION and COUNTED_FROM in words):
         return
+    _require_time_to_come(letter, words, day)
     headings = {section["key"]: section["heading"] for section in words["sections"]}
     for name in _PERIODS:
         last = values.day_in(words, name) or _last_written_day(words, NAMED[name].section, letter.paper_day)
@@ -129,6 +132,24 @@ def require_timely(letter: Letter, words: Words, day: date) -> None:
                 f"「{heading}」が{format_date(last)}のため、{format_date(day)}には送付できません。"
                 f"{where}期限を定め直し、通知書を作り直してください。発出済みのときは、先に書類を取り消します。"
             )
+
+
+def _require_time_to_come(letter: Letter, words: Words, day: date) -> None:
+    """A letter that leaves after its date must still arrive while the requester can come."""
+    offered = told_in(words, letter.paper_day).offered_days
+    if not offered or day <= letter.paper_day:
+        return
+    wished_on = granted_day(letter)
+    if wished_on and wished_on >= letter.paper_day:
+        last_day = last_to_send = wished_on
+    else:
+        last_day = offered[-1]
+        last_to_send = last_day - max(time_to_come(offered[0], letter.paper_day), timedelta(days=1))
+    if day > last_to_send:
+        raise DomainError(
+            f"案内した来庁の日（{format_date(last_day)}）に間に合わないため、{format_date(day)}には送付できません。"
+            "「書類の取消し」をして、通知書を作り直してください。"
+        )
 
 
 def _last_written_day(words: Words, key: str, paper_day: date) -> date:

@@ -25,7 +25,7 @@ from disclosures.letters.sendings import replaced_by
 from disclosures.letters.subjects import subjects_of
 from disclosures.models import Letter, LetterKind, LetterStatus
 from disclosures.redaction import letters as redaction
-from disclosures.redaction.marks import quoted
+from disclosures.redaction.quotations import hidden_in
 from disclosures.requesters.services.people import person_of
 from dispatches.models import UNDELIVERED, Dispatch, Status
 from history.facts import ChangedFact, Fact, changes, snapshot
@@ -223,7 +223,7 @@ def _is_same(letter: Letter, known: str, typed: str) -> bool:
     is_short = sum(max(map(len, one)) for one in edits) <= min(_SLIP_LENGTH, len(known) * _SLIP_SHARE)
     has_new_word = any(_KANJI.search(" ".join(one)) for one in edits) and replaced_by(letter) is None
     is_slip = is_short and not has_new_word and _SENSE.findall(known) == _SENSE.findall(typed)
-    return is_slip or bool(known and quoted(letter.case, known))
+    return is_slip or bool(known and hidden_in(letter.case).in_text(known))
 
 
 def _is_same_reason(letter: Letter, known: str, typed: str) -> bool:

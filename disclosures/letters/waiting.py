@@ -11,7 +11,6 @@ from disclosures.deadlines.services.deadlines import policy_of
 from disclosures.deadlines.terms import execution_earliest, open_day
 from disclosures.decisions.outcomes import wait_runs_from
 from disclosures.execution.services.executing import earliest
-from disclosures.letters.days import days_in as days_in
 from disclosures.models import Letter
 
 EXECUTION = "execution"

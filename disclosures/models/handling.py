@@ -173,7 +173,8 @@ class Outcome(AboutRequest, TrackedModel):
     awaits_reason = SealedField("手続中の見直しの理由", blank=True, default="", longest=MAX_REASON)
     leaves_rest = models.BooleanField("見直しのほかに未決定の部分あり", default=False)
     is_replaced = models.BooleanField("変更または職権取消しの対象", default=False)
-    # A draft ties no document, so `draft_scope` has the keys of the chosen `documents`, and `leaves_rest`.
+    # A draft ties no document, so `draft_scope` has the keys of the chosen `documents`, `leaves_rest`, and
+    # the `checked_titles`.
     is_draft = models.BooleanField("決裁前の案", default=False)
     draft_scope = models.JSONField("案の対象", default=dict, blank=True)
     follows_approval = models.BooleanField("決裁日を決定した日とする", default=False)

@@ -269,7 +269,7 @@ class ApproveCopyForm(ConfirmPagesForm):
     """写しの承認: every page of the file with this digest was looked at."""
 
     digest = forms.CharField(widget=forms.HiddenInput, error_messages={"required": _GARBLED})
-    reasons = _key(required=False)
+    reasons = _key()
 
 
 class ConfirmFindingsForm(StepForm):

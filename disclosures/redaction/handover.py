@@ -8,11 +8,13 @@ from django.core.cache import cache
 from django.core.exceptions import ValidationError
 
 from disclosures.cases import related_rows
-from disclosures.models import Copy, Document, Outcome
+from disclosures.execution.handovers import disclosed_by, document_names
+from disclosures.models import Copy, CopyState, Document, Outcome
 from disclosures.redaction.copies import FitCopy
-from disclosures.redaction.drafts import Draft
+from disclosures.redaction.drafts import BURN, Draft
 from files.private import LIFETIME, Expired, PrivateFolder
 from files.storage import digest_of
+from history.errors import DomainError
 from organization.models import User
 
 
@@ -28,6 +30,34 @@ def drafts_of(outcome: Outcome) -> list[Draft]:
     """Of the decision's documents those with originals."""
     attached = {one.document_id for one in related_rows.standing(outcome.case, "originals")}
     return [Draft(one) for one in related_rows.of(outcome, "documents") if one.pk in attached]
+
+
+def why_unchecked(outcome: Outcome) -> str:
+    """Return a sentence while the latest copy of one of its documents waits for its check, or was returned."""
+    case = outcome.case
+    latest = {copy.document_id: copy for copy in related_rows.every(case, "copies")}
+    unapproved = {key for key, copy in latest.items() if copy.state != CopyState.APPROVED}
+    if not unapproved:
+        return ""
+    attached = {original.document_id for original in related_rows.standing(case, "originals")}
+    return _unchecked([row.name for row in disclosed_by(outcome) if row.document.pk in unapproved & attached])
+
+
+def require_checked(outcome: Outcome) -> None:
+    """Raise DomainError as `why_unchecked` says, and while a submitted copy is still being made."""
+    names = document_names(outcome.case)
+    burning = [names[draft.document] for draft in drafts_of(outcome) if (job := draft.job(BURN)) and job.is_unfinished]
+    if why := why_unchecked(outcome) or _unchecked(burning):
+        raise DomainError(why)
+
+
+def _unchecked(names: Sequence[str]) -> str:
+    if not names:
+        return ""
+    return (
+        f"{'、'.join(names)}の写しが承認されていないため、実施できません。写しの承認の後に登録してください。"
+        "別に作成した写しを使うときは、先に原本の添付を取り消します。"
+    )
 
 
 def offers(drafts: Sequence[Draft], user: User | None) -> Iterator[Offer]:
@@ -50,15 +80,15 @@ def note_flattened(folder: PrivateFolder, content: bytes, user: User) -> None:
     cache.set(_flattened(user), list(keys)[:20], LIFETIME.total_seconds())
 
 
-def leaving(outcome: Outcome, given: FitCopy | None, documents: Sequence[Document] | None) -> tuple[list[Copy], str]:
-    """The approved copies that leave with `documents` (None: with any), and the digest to record.
+def leaving(outcome: Outcome, given: FitCopy | None, documents: Sequence[Document]) -> tuple[list[Copy], str]:
+    """The approved copies that leave with `documents`, and the digest to record.
 
     Each is compared with its original once more, and an open finding stops its document on paper too. An uploaded file
     is refused where it is known to show too much: an earlier version, or an original itself. Raises ValidationError.
     """
     drafts = drafts_of(outcome)
     is_approved = given is not None and given.is_approved
-    for draft in (one for one in drafts if one.document in (documents or ())):
+    for draft in (draft for draft in drafts if draft.document in documents):
         if why := draft.why_not_deliverable() if is_approved else draft.open_findings:
             raise ValidationError(f"{draft.document}は交付できません。{why}")
     if given is None:
@@ -72,7 +102,7 @@ def leaving(outcome: Outcome, given: FitCopy | None, documents: Sequence[Documen
     withholding = [draft.document for draft in drafts if draft.basis.parts]
     if any(one.opened("digest") == given.digest for one in case.originals.standing().filter(document__in=withholding)):
         raise ValidationError("このPDFは、墨塗りの前の原本です。墨塗りした写しを選択してください。")
-    if not copies or documents is None:
+    if not copies:
         return copies, given.digest
     copies = [copy for copy in copies if copy.document in documents]
     if not copies and not is_approved:

@@ -3,6 +3,7 @@
 Pages are named once all of a document's pages are checked. Until then the notice goes without, and waits for nothing.
 """
 
+import json
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from itertools import groupby
 from typing import Any
@@ -11,12 +12,14 @@ from disclosures.cases import related_rows
 from disclosures.cases.holders import Holders
 from disclosures.models import Document, Ground, Letter, LetterKind
 from disclosures.redaction.drafts import Draft
-from disclosures.redaction.marks import quoted
 from disclosures.redaction.parts import part_key
+from disclosures.redaction.quotations import has_originals, hidden_in, names_in
+from files.blackout.characters import folded
 
 Paged = Callable[[Document | None, str, Ground | None], str]
 # The sections in which the office describes the records.
 _QUOTING = ("documents", "withheld", "reason", "purpose", "remarks", "absent_part", "absent_reason")
+_TO_AUTHORITIES = (LetterKind.CONSULTATION, LetterKind.CONSULTATION_DROPPED, LetterKind.TRANSFER)
 _SHORTEST_RANGE = 3
 
 
@@ -63,19 +66,51 @@ def has_wrong_pages(letter: Letter, words: Mapping[str, Any]) -> bool:
 
 def quotations(letter: Letter, words: Mapping[str, Any]) -> Iterator[tuple[str, str, str]]:
     """The field, heading and problem of each section that gives hidden words away."""
-    if letter.kind != LetterKind.DECISION or not _has_originals(letter):
+    for section, found in _quoted(letter, words):
+        yield f"text_{section['key']}", section["heading"], f"墨塗りした語句（{'、'.join(found)}）が記載されています"
+
+
+def why_unsendable(letter: Letter) -> str:
+    """Return a sentence where an issued letter holds words that have been blacked out since."""
+    if letter.case.key.erased_at or not has_originals(letter.case):
+        return ""
+    quoted = _quoted(letter, json.loads(letter.opened("words")))
+    places = "、".join(f"「{section['heading']}」の{'、'.join(found)}" for section, found in quoted)
+    if not places:
+        return ""
+    return (
+        f"墨塗りした語句（{places}）が記載されているため、この書類は送付できません。"
+        "「書類の取消し」をして、その語句を除いた書類を作成してください。"
+        "既に送付していたときは、事故として報告し、通知した日のみを登録します。"
+    )
+
+
+def _quoted(letter: Letter, words: Mapping[str, Any]) -> Iterator[tuple[Mapping[str, str], list[str]]]:
+    """Papers other than a decision's notice also quote their readers, so only the titles count there."""
+    if letter.kind in _TO_AUTHORITIES or not has_originals(letter.case):
         return
-    for one in words["sections"]:
-        if one["key"] in _QUOTING and (found := quoted(letter.case, one["text"])):
-            yield f"text_{one['key']}", one["heading"], f"墨塗りした語句（{'、'.join(found)}）が記載されています"
+    hidden = hidden_in(letter.case)
+    for section in words["sections"]:
+        if letter.kind == LetterKind.DECISION and section["key"] in _QUOTING:
+            found = hidden.in_text(section["text"])
+        else:
+            found = hidden.in_titles(section["text"])
+        if letter.is_to_third_party:
+            found = [word for word in found if folded(word) not in folded(words["to_name"])]
+        if found:
+            yield section, found
 
 
 def cautions(letter: Letter, words: Mapping[str, Any]) -> Iterator[str]:
     """Hidden words where they may be the requester's or the law's own, and why a draft lacks pages."""
-    if letter.kind == LetterKind.DECISION and _has_originals(letter):
-        for one in words["sections"]:
-            if one["key"] not in _QUOTING and (found := quoted(letter.case, one["text"])):
-                yield f"「{one['heading']}」に、墨塗りした語句（{'、'.join(found)}）があります。確認してください。"
+    if letter.kind == LetterKind.DECISION and has_originals(letter.case):
+        for section in words["sections"]:
+            found = hidden_in(letter.case).in_text(section["text"])
+            heading = section["heading"]
+            if found and section["key"] not in _QUOTING:
+                yield f"「{heading}」に、墨塗りした語句（{'、'.join(found)}）があります。確認してください。"
+            if not found and section["key"] == "documents" and (names := names_in(letter.case, section["text"])):
+                yield f"「{heading}」に、墨塗りの候補（{'、'.join(names)}）があります。発出の前に確認してください。"
     told = {row[0] for row in words.get("marks", [])}
     lacking = [one for one in _drafts(letter) if one.basis.parts and one.document.pk not in told]
     if any(one.marked and not one.unfinished for one in lacking):
@@ -84,12 +119,8 @@ def cautions(letter: Letter, words: Mapping[str, Any]) -> Iterator[str]:
         yield "墨塗りに未確認のページまたは未処理の候補があるため、開示しない部分にページを記載していません。"
 
 
-def _has_originals(letter: Letter) -> bool:
-    return related_rows.once(letter.case, "originals", lambda: bool(related_rows.every(letter.case, "originals")))
-
-
 def _drafts(letter: Letter) -> list[Draft]:
-    if letter.kind != LetterKind.DECISION or letter.outcome is None or not _has_originals(letter):
+    if letter.kind != LetterKind.DECISION or letter.outcome is None or not has_originals(letter.case):
         return []
     if letter.appeal and letter.appeal.draft_ruling:  # the marks are still those of the first decision
         return []

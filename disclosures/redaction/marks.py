@@ -8,16 +8,13 @@ from typing import NamedTuple
 from django.db.models import QuerySet
 
 from disclosures.models import DisclosureRequest, Document, Mark, MarkState, OriginalPage
-from files.blackout import name_parts
-from files.blackout.characters import comparable, folded
+from files.blackout.characters import folded
 from files.blackout.geometry import Box, Size
-from files.blackout.lexicon import Lexicon
 from files.blackout.words import LONGEST_WORD
 from history.casekeys import CaseKey
 
 MM = 72 / 25.4
 _LONGEST_TEXT = 200
-_SHORT_READING = 5  # kana, which may be part of any sentence
 _SLACK = 0.25  # points: a box is burnt in with one more dot on each side
 
 
@@ -102,21 +99,6 @@ def own_words(case: DisclosureRequest) -> tuple[str, ...]:
     """The requester's names, addresses and numbers."""
     own = ("name", "kana", "postcode", "address", "phone", "principal_name", "principal_address")
     return tuple(filter(None, map(case.identity.opened, own)))
-
-
-def quoted(case: DisclosureRequest, text: str) -> list[str]:
-    """The hidden words that `text` gives away. What the requester has written tells them nothing."""
-    written, hidden = comparable(folded(text)), hidden_words(case)
-    found = sorted({word for word, _ in hidden if _has_word(folded(text), folded(word))})
-    found += sorted({kana for _, kana in hidden if len(kana) > _SHORT_READING and comparable(folded(kana)) in written})
-    return [words for words in found if folded(words) not in folded(case.opened("subject"))]
-
-
-def _has_word(text: str, word: str) -> bool:
-    """One character only as a name with its title: 関氏, not 関係."""
-    if len(word) > 1 or word not in text:
-        return word in text
-    return any(name_parts.places(text, word, Lexicon(), needs_title=True))
 
 
 def _standing() -> QuerySet[Mark]:

@@ -51,7 +51,7 @@ class EditRequesterForm(PersonFields, CaseForm):
     def arguments(self) -> dict[str, Any]:
         """The service's arguments."""
         given = self.cleaned_data
-        person = {name: given[name] for name in PERSON if name != "birth_date" or name in self.data}
+        person = {name: given[name] for name in PERSON}
         return {"person": person, "lock": given["lock"], "same_as": given["same_as"]}
 
 

@@ -12,6 +12,7 @@ from disclosures.cases.services import closing, receiving
 from disclosures.deadlines.services import corrections
 from disclosures.decisions.services import deciding, referring
 from disclosures.decisions.services.documents import Found, Held
+from disclosures.decisions.titles import title_key
 from disclosures.demo.demo_requests import open_day, spread
 from disclosures.demo.demo_samples import KEPT_YEARS, Sample, write_people, write_samples
 from disclosures.execution.services import executing
@@ -21,6 +22,7 @@ from disclosures.letters.subjects import subjects_of
 from disclosures.models import (
     DisclosureRequest,
     Ground,
+    IdentityProof,
     Intake,
     LetterKind,
     Method,
@@ -48,14 +50,16 @@ def finish_old_requests(scenario: Scenario) -> None:
     for case in DisclosureRequest.objects.filter(status__in=running, received_on__lte=scenario.today).order_by("pk"):
         day = min(rolled(case.received_on + timedelta(days=25)), scenario.today)
         for correction in case.corrections.filter(corrected_on=None):
-            corrections.settle_request_correction(correction, corrected_on=day, on=day, actor=SYSTEM)
+            corrections.settle_request_correction(correction, corrected_on=day, wording="", on=day, actor=SYSTEM)
         for referral in case.referrals.filter(answered_on=None):
             referring.answer_referral(
                 referral, is_held=False, found=[], opinion="", lock=referral.lock, on=day, actor=SYSTEM
             )
         if outcome := case.outcomes.first():
-            values = {"method": Method.READING, "applied_on": day, "executed_on": day, "fee": 0, "paid_on": None}
-            executing.execute_disclosure(outcome, values=values, copy=None, on=day, actor=SYSTEM)
+            values = {"method": Method.READING, "applied_on": day, "executed_on": day, "fee": 0}
+            values["identity_proof"] = IdentityProof.OTHER
+            documents = list(outcome.documents.all())
+            executing.execute_disclosure(outcome, values=values, copy=None, documents=documents, on=day, actor=SYSTEM)
         else:
             deciding.withdraw_request(case, withdrawn_on=day, on=day, actor=SYSTEM)
         closing.close_request(case, retention_years=KEPT_YEARS, on=day, actor=SYSTEM)
@@ -96,7 +100,9 @@ def load_open_requests(scenario: Scenario, timeline: Timeline) -> None:
         if item["stage"] == "correcting":
             text = f"{MARK}対象となる年度を記入してください。"
             due_on = scenario.ahead(10)
-            corrections.ask_request_correction(case, text=text, asked_on=day, due_on=due_on, on=day, actor=SYSTEM)
+            corrections.ask_request_correction(
+                case, text=text, asked_on=day, due_on=due_on, sends_later=True, on=day, actor=SYSTEM
+            )
             timeline.add(_send_correction(case, day))
         elif item["stage"] != "received":
             _refer(scenario, case, item, day)
@@ -151,8 +157,9 @@ def _refer(scenario: Scenario, case: DisclosureRequest, item: Mapping[str, Any],
         attach_record(case.documents.get(), case.identity.opened("name"), day)
     if item["stage"] in ("decided", "notified"):
         day = scenario.ago(1)
+        scope = deciding.Scope(checked_titles=[title_key(case.documents.get())])
         outcome = deciding.decide_request(
-            case, kind=OutcomeKind.PARTIAL, decided_on=day, scope=deciding.Scope(), reason="", on=day, actor=SYSTEM
+            case, kind=OutcomeKind.PARTIAL, decided_on=day, scope=scope, reason="", on=day, actor=SYSTEM
         )
         if item["stage"] == "notified":
             deciding.notify_outcome(outcome, notified_on=day, on=day, actor=SYSTEM)

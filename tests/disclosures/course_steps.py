@@ -35,7 +35,7 @@ from dispatches.services.issues import Particulars
 from printing.prose.filling import TO_FILL
 from tests.courses import Course, step, usually
 from tests.disclosures.factories import PERSON
-from tests.disclosures.steps import answered, asked, decided, documented, executed, name_withheld
+from tests.disclosures.steps import all_titles, answered, asked, decided, documented, executed, name_withheld
 from tests.dispatches.sending import WHY, Sending, dispatches
 
 NO_YES, RARELY = [False, True], usually(False, True)
@@ -119,11 +119,13 @@ class RequestSteps(Sending, Course):
 
     @step(weight=0.3)
     def ask_request_correction(self, case):
-        corrections.ask_request_correction(case, text="年度の記載", asked_on=self.day, due_on=None, **self.by)
+        corrections.ask_request_correction(
+            case, text="年度の記載", asked_on=self.day, due_on=None, sends_later=False, **self.by
+        )
 
     @step(standing("corrections"), lambda row: not row.corrected_on, weight=4)
     def settle_request_correction(self, row):
-        corrections.settle_request_correction(row, corrected_on=self.day, **self.by)
+        corrections.settle_request_correction(row, corrected_on=self.day, wording="", **self.by)
 
     @step(standing("corrections"))
     def take_back_request_correction(self, row):
@@ -131,7 +133,15 @@ class RequestSteps(Sending, Course):
 
     @step(weight=0.3)
     def extend_request(self, case):
-        extending.extend_request(case, extended_on=self.day, extension_reason="確認のため", lock=case.lock, **self.by)
+        extending.extend_request(
+            case,
+            extended_on=self.day,
+            extension_reason="確認のため",
+            lock=case.lock,
+            extension_days=30,
+            sends_later=False,
+            **self.by,
+        )
 
     @step(when=lambda case: case.status == "open", weight=0.3)
     @transaction.atomic
@@ -146,7 +156,7 @@ class RequestSteps(Sending, Course):
     @step(weight=0.3)
     def notify_mass(self, case):
         given = {"rest_by": self.today + timedelta(days=120), "mass_reason": "大量であるため", "lock": case.lock}
-        extending.notify_mass(case, mass_notified_on=self.day, **given, **self.by)
+        extending.notify_mass(case, mass_notified_on=self.day, sends_later=False, **given, **self.by)
 
     @step(when=lambda case: case.extended_on or case.mass_notified_on)
     def take_back_extension(self, case):
@@ -188,7 +198,7 @@ class RequestSteps(Sending, Course):
     @step(weight=0.5)
     def ask_third_party(self, case):
         given = {"document": None, "name": "見本　次郎", "address": "", "due_on": self.due_on}
-        third_parties.ask_third_party(case, asked_on=self.day, **given, **self.by)
+        third_parties.ask_third_party(case, asked_on=self.day, sends_later=False, **given, **self.by)
 
     @step(standing("third_parties"), lambda row: not row.answered_on, weight=4, opposes=usually(True, False))
     def answer_third_party(self, row, opposes):
@@ -241,7 +251,7 @@ class RequestSteps(Sending, Course):
 
     @step(standing("executions"))
     def remove_execution(self, execution):
-        payments.remove_execution(execution, **self.why)
+        payments.remove_execution(execution, keeps_payment=False, **self.why)
 
     @step(when=corrected_on)
     def list_recipients(self, case):
@@ -293,7 +303,7 @@ class RequestSteps(Sending, Course):
     def report_appeal(self, appeal):
         appeals.report_appeal(appeal, reported_on=self.day, **self.by)
 
-    @step(standing("appeals"), is_running, weight=3, ruling=list(Ruling))
+    @step(standing("appeals"), is_running, weight=3, ruling=[ruling for ruling in Ruling if ruling != Ruling.WITHDRAWN])
     def rule_appeal(self, appeal, ruling):
         appeals.rule_appeal(appeal, ruled_on=self.day, ruling=ruling, **self.by)
 
@@ -344,7 +354,9 @@ class RequestSteps(Sending, Course):
     @step(standing("appeals"), results_allowed, weight=3, kind=["full", "refused", "accepted"], told=[True, False])
     def redecide_appeal(self, appeal, kind, told):
         given = {"decided_on": self.day, "notified_on": self.day if told else None, "reason": "理由"}
-        hearing.redecide_appeal(appeal, kind=OutcomeKind(kind), **given, **self.by)
+        hearing.redecide_appeal(
+            appeal, kind=OutcomeKind(kind), checked_titles=all_titles(appeal.case), **given, **self.by
+        )
 
     @step(standing("appeals"), weight=0.5)
     def remove_appeal(self, appeal):

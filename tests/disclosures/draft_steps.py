@@ -13,7 +13,7 @@ from disclosures.models import LetterKind, LetterStatus, OutcomeKind, RequestSta
 from dispatches.models import Approval
 from tests.courses import step
 from tests.disclosures.course_steps import standing
-from tests.disclosures.steps import documented, name_withheld
+from tests.disclosures.steps import all_titles, documented, name_withheld
 
 _ASKED = "disclosure refer_request answer_referral draft_decision:kind=full submit_dispatch"
 _CHANGED = "draft_decision:kind=partial submit_dispatch approve_dispatch issue_letter"
@@ -34,7 +34,8 @@ class DraftSteps:
         if not case.erased_on:
             found = [Found(one.opened("title"), one.pages, parts) for one in undecided(case)]
             documented(case, *found, actor=self.actor)
-        given = {"kind": OutcomeKind(kind), "scope": Scope(), "reason": "理由", "particulars": Particulars()}
+        scope = Scope(checked_titles=all_titles(case))
+        given = {"kind": OutcomeKind(kind), "scope": scope, "reason": "理由", "particulars": Particulars()}
         saved = draft_notice(drafts.draft_decision(case, **given, **self.by), lock=letter and letter.lock, **self.by)
         assert letter is None or (saved.pk, saved.number) == (letter.pk, letter.number)
         self.edit_letter(saved)

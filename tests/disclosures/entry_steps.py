@@ -35,7 +35,7 @@ class EntrySteps:
     def edit_request(self, case, kind):
         given = {"subject": SUBJECT, "person": None, "proofs": None, "lock": case.lock, "is_late_checked": True}
         values = {"disclosed_on": RECEIVED_ON - timedelta(80)} if kind == RequestKind.CORRECTION else {}
-        receiving.edit_request(case, kind=kind, values=values, **given, **self.by)
+        receiving.edit_request(case, kind=kind, information="", values=values, **given, **self.by)
 
     @step(weight=0.5)
     def strike_out_request(self, case):

@@ -7,7 +7,7 @@ from disclosures.execution.accounts import accounts_of
 from disclosures.execution.services import applications, payments, returns
 from tests.courses import step, usually
 from tests.disclosures.course_steps import may_show, standing
-from tests.disclosures.steps import executed
+from tests.disclosures.steps import executed, paid
 
 _PAID = "disclosure edit_documents decide_request:kind=full notify_outcome record_application record_payment"
 _RETURNED = f"{_PAID} post_copies close_request record_request_return"
@@ -29,7 +29,7 @@ class HandoverSteps:
 
     @step(standing("outcomes"), may_show, kind=usually("received", "waived", "refunded"), amount=[140, 20])
     def record_payment(self, outcome, kind, amount):
-        payments.record_payment(outcome, kind=kind, amount=amount, paid_on=self.day, **self.by)
+        paid(outcome, amount, kind=kind, paid_on=self.day, **self.by)
 
     @step(standing("payments"))
     def remove_payment(self, payment):

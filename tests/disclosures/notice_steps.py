@@ -31,7 +31,9 @@ class NoticeSteps:
     def plan_act(self, case, act):
         by = {"sends_later": True, **self.by}
         if act == "extension":
-            extending.extend_request(case, extended_on=self.day, extension_reason="確認のため", lock=case.lock, **by)
+            extending.extend_request(
+                case, extended_on=self.day, extension_reason="確認のため", lock=case.lock, extension_days=30, **by
+            )
         elif act == "mass":
             given = {"rest_by": self.today + timedelta(days=120), "mass_reason": "大量であるため", "lock": case.lock}
             extending.notify_mass(case, mass_notified_on=self.day, **given, **by)

@@ -26,13 +26,21 @@ def desk_form(response):
     return form.action, {name: values[0] if len(values) == 1 else values for name, values in sent.items()}
 
 
+def title_keys(response):
+    """Return what ticking each document's title would send."""
+    return html.fromstring(response.text).xpath("//input[@name='checked_titles']/@value")
+
+
 def usual_answers(response):
     """Return the answers of an officer who follows the departments' opinion."""
     _, served = desk_form(response)
     answers = {}
     if "found-seen" in served and (kind := response.context["form"].suggested_kind):
         answers["kind"] = kind
-    return {name: answer for name, answer in answers.items() if not served.get(name)}
+    answers = {name: answer for name, answer in answers.items() if not served.get(name)}
+    if titles := title_keys(response):
+        answers["checked_titles"] = titles
+    return answers
 
 
 def post_issued_letter(client, response):

@@ -99,7 +99,7 @@ def written(case, kind, on, **texts):
 
 
 def planned_extension(case, on=day(2, 10)):
-    given = {"extension_reason": "確認のため。", "lock": again(case).lock, "sends_later": True}
+    given = {"extension_reason": "確認のため。", "extension_days": 30, "lock": again(case).lock, "sends_later": True}
     return extend_request(case, extended_on=on, **given, **by(on))
 
 
@@ -228,16 +228,16 @@ def test_a_correction_stops_the_term_from_its_sending_and_needs_a_new_period_onc
     approved(letter, desk, day(2, 2))
     assert "令和9年2月12日" in text(issue(letter, day(2, 3)), "correct_by")
     assert again(case).due_on is None
-    settle_request_correction(row, corrected_on=day(2, 8), **by(day(2, 8)))
+    settle_request_correction(row, corrected_on=day(2, 8), wording="", **by(day(2, 8)))
     assert again(case).due_on == day(2, 22)
 
 
-def test_an_office_that_writes_elsewhere_records_the_day_and_a_released_post_keeps_its_result(desk, clerk_on):
+def test_an_office_that_writes_elsewhere_records_the_day_and_must_say_whether_it_has_left(desk, clerk_on):
     case, clerk = desk.case, clerk_on(day(1, 25))
     with rolled_back():
         typed = {"extended_on": "R9.1.25", "extension_reason": "確認のため。", "lock": case.lock}
-        assert clerk.post(reverse("extend_request", args=[case.pk]), typed).status_code == 303
-        assert again(case).due_on == EXTENDED_END
+        page = clerk.post(reverse("extend_request", args=[case.pk]), typed)
+        assert set(page.context["form"].errors) == {"sends_later", "extension_days"}
     with rolled_back():
         planned_extension(case, day(1, 20))
         post(clerk, "extend_request", case.pk, sends_later="False", extended_on="R9.1.22")
@@ -246,7 +246,7 @@ def test_an_office_that_writes_elsewhere_records_the_day_and_a_released_post_kee
     row = ask_request_correction(case, **given, **by(day(1, 19)))
     post(clerk, "reschedule_correction", case.pk, row.pk, sends_later="False", asked_on="R9.1.21")
     assert step(case, "補正の求め", day(1, 25)).done
-    settle_request_correction(row, corrected_on=day(1, 25), **by(day(1, 25)))
+    settle_request_correction(row, corrected_on=day(1, 25), wording="", **by(day(1, 25)))
     assert again(case).due_on == day(2, 21)
     assert "送付済みのため" in post(clerk, "reschedule_correction", case.pk, row.pk).text
 
@@ -421,5 +421,5 @@ def test_an_unanswered_correction_is_asked_for_again_and_the_term_stands_still_f
     assert "1月29日" in step(case, "再度の補正の求め", day(1, 29)).note
     assert post(clerk_on(day(1, 29)), "reschedule_correction", case.pk, row.pk, due_on="R9.2.3").status_code == 422
     assert step(case, "補正", day(1, 29)).wait.until == day(2, 10)
-    settle_request_correction(row, corrected_on=day(2, 8), **by(day(2, 8)))
+    settle_request_correction(row, corrected_on=day(2, 8), wording="", **by(day(2, 8)))
     assert again(case).due_on == day(3, 9)

@@ -5,7 +5,14 @@ from datetime import timedelta
 import pytest
 from django.core.exceptions import ValidationError
 
-from disclosures.appeals.services.course import OutOfTurn, consult_appeal, file_appeal, report_appeal, rule_appeal
+from disclosures.appeals.services.course import (
+    OutOfTurn,
+    consult_appeal,
+    file_appeal,
+    report_appeal,
+    rule_appeal,
+    withdraw_appeal,
+)
 from disclosures.cases.services.entries import remove_row
 from disclosures.cases.services.rows import RowTakenBack, WrongDay
 from disclosures.decisions.services.deciding import withdraw_request
@@ -143,9 +150,13 @@ def test_a_complaint_goes_to_the_council_and_is_ruled_upon_in_this_order(case):
 
 
 def test_what_is_withdrawn_or_inadmissible_needs_no_council(outcome):
-    for number, ruling in enumerate((Ruling.INADMISSIBLE, Ruling.WITHDRAWN)):
-        appeal = file_appeal(outcome, filed_on=ON, claim=str(number), on=ON, actor=SYSTEM)
-        assert rule_appeal(appeal, ruled_on=ON, ruling=ruling, on=ON, actor=SYSTEM).ruled_on == ON
+    given = {"ruled_on": ON, "on": ON, "actor": SYSTEM}
+    appeal = file_appeal(outcome, filed_on=ON, claim="却下", on=ON, actor=SYSTEM)
+    assert rule_appeal(appeal, ruling=Ruling.INADMISSIBLE, **given).ruled_on == ON
+    appeal = file_appeal(outcome, filed_on=ON, claim="取下げ", on=ON, actor=SYSTEM)
+    with pytest.raises(ValidationError, match="裁決ではありません"):
+        rule_appeal(appeal, ruling=Ruling.WITHDRAWN, **given)
+    assert withdraw_appeal(appeal, **given).ruled_on == ON
 
 
 def test_a_partial_correction_needs_a_reason_and_has_recipients_too(to_correct):

@@ -167,7 +167,7 @@ def test_the_head_of_the_office_cannot_post_to_read_a_departments_draft(referral
     head = person(Role.OFFICE)
     AssignmentFactory(user=head, role=Role.HEAD, department=DepartmentFactory())
     page.client.force_login(head)
-    for posted in ({"is_held-asked": "1"}, {"is_held-asked": "1", "draft": "1", "lock": "0"}, {}):
+    for posted in ({"draft": "1", "lock": "0"}, {}):
         response = page.client.post(page.url, posted)
         assert (response.status_code, "下書きの原本" in response.text) == (403, False)
 

@@ -4,7 +4,6 @@ from datetime import timedelta
 from types import SimpleNamespace
 
 import pytest
-from django.http import QueryDict
 from django.urls import reverse
 from lxml import html
 
@@ -43,7 +42,7 @@ pytestmark = pytest.mark.django_db
 
 BY = {"on": TODAY, "actor": SYSTEM}
 DAY = timedelta(days=1)
-SENT = {"sending": "now", "means": "letter"}
+LEFT = {"issuing": "left", "sent_on": TODAY, "means": "letter"}
 NEXT = {"next_paper": "1"}
 SUBMIT = {"submit_for_approval": "1"}
 
@@ -253,15 +252,6 @@ def test_a_correction_and_a_rebuttal_are_awaited_until_their_days(w):
     assert present(press(follow(desk(w), "反論書の提出がなかった"))) == "審査会への諮問"
 
 
-def test_a_released_post_drafts_the_consultation_while_the_rebuttal_is_awaited(w):
-    tell(w, ON, "defence_told_on")
-    with rolled_back():
-        action, values = desk_form(press(follow(desk(w), "反論書の提出がなかった")))
-    step = QueryDict(action.partition("?")[2])["step"]
-    w.clerk.post(reverse("advance_request", args=[w.case.pk], query={"step": step}), values | {"number": "第2号"})
-    assert letter_of(w, LetterKind.CONSULTATION).number == "第2号"
-
-
 def test_a_joint_request_that_lapses_by_its_second_paper_is_a_task(w):
     ruling, decision = ruling_and_decision(w)
     dispatch = papers.submitted(decision, w.people)
@@ -322,11 +312,11 @@ def test_an_approval_on_paper_is_typed_once_for_both_and_the_decision_cannot_go_
         letters.issue_letter(decision, lock=decision.lock, **BY)
     page = desk(w)
     assert len(html.fromstring(page.text).xpath("//*[@id='paper']//article")) == 2
-    page = press(page, approved_on=TODAY, approver="総務部長", **SENT)
+    page = press(press(page, approved_on=TODAY, approver="総務部長"), way="letter")
     with rolled_back("rewritten after the approval"):
         edited(decision, number="第10号")
         assert not desk_form(desk(w))[1].get("approver")
-    press(page, **SENT)
+    press(page, **LEFT)
     assert (dispatch_of(decision).approver, appeal_of(w).new_decided_on) == ("総務部長", TODAY)
 
 
@@ -336,7 +326,7 @@ def test_without_approvals_each_letter_is_issued_in_its_turn(w):
     hearing.record_appeal_event(w.appeal, kind=EventKind.NO_REBUTTAL, happened_on=TODAY, **BY)
     page = desk(w)
     assert "next_paper" not in page.text
-    page = press(press(page, {"why": "適法であるため。"}, number="第2号"), **SENT)
+    page = press(press(page, {"why": "適法であるため。"}, number="第2号"), **LEFT)
     assert present(page) == "諮問をした旨の通知（審査請求人）"
 
 

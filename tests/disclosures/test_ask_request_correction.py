@@ -30,12 +30,12 @@ TEXT = "だれの記録かが分かりません"
 
 
 def asked(case, asked_on=ASKED_ON, actor=SYSTEM, **given):
-    call = {"text": TEXT, "asked_on": asked_on, "due_on": None, "on": TODAY, "actor": actor}
+    call = {"text": TEXT, "asked_on": asked_on, "due_on": None, "sends_later": False, "on": TODAY, "actor": actor}
     return ask_request_correction(case, **call | given)
 
 
 def settled(row, days, on=TODAY):
-    return settle_request_correction(row, corrected_on=ASKED_ON + timedelta(days=days), on=on, actor=SYSTEM)
+    return settle_request_correction(row, corrected_on=ASKED_ON + timedelta(days=days), wording="", on=on, actor=SYSTEM)
 
 
 _case, case = shared(received)

@@ -73,12 +73,13 @@ def test_a_letter_and_a_copy_are_posted_with_a_tracking_number_under_the_key(off
     assert all(words in office.get(letter.get_absolute_url()).text for words in ("簡易書留", NUMBER))
     url, typed = reverse("record_sending", args=[dispatch_of(letter).pk]), {"sent_on": letter.paper_day}
     assert "郵便で送付した場合のみ" in office.post(url, typed | {"way": "visit", "tracking_number": NUMBER}).text
-    assert office.post(url, typed | {"way": "restricted"}).status_code == 303
+    assert office.post(url, typed | {"way": "restricted", "tracking_number": NUMBER}).status_code == 303
     assert (dispatch_of(letter).way, dispatch_of(letter).tracking_number) == ("restricted", NUMBER)
-    values = {"applied_on": None, "executed_on": letters.LATER, "sheets": 1, "fee": 0, "paid_on": None}
+    values = {"applied_on": None, "executed_on": letters.LATER, "sheets": 1, "fee": 0}
     given = {"copy": None, "way": "restricted", "tracking_number": NUMBER, "on": letters.LATER, "actor": SYSTEM}
+    given["documents"] = list(outcome.documents.all())
     with refused(ValidationError, "写しの送付の場合のみ"):
-        execute_disclosure(outcome, values=values | {"method": "copy"}, **given)
+        execute_disclosure(outcome, values=values | {"method": "copy", "identity_proof": "other"}, **given)
     execute_disclosure(outcome, values=values | {"method": "sending"}, **given)
     assert f"本人限定受取　追跡番号 {NUMBER}" in tab(office, outcome.case, "course")
     assert NUMBER not in whole_database()

@@ -11,7 +11,17 @@ from disclosures.letters.drafting import draft
 from disclosures.letters.gaps import AFTER_LAPSE
 from disclosures.letters.services import words_of
 from disclosures.letters.subjects import ABOUT
-from disclosures.models import DisclosureRequest, LetterKind, LetterStatus, OutcomeKind, Proves, RequestStatus, Ruling
+from disclosures.letters.told import told_by
+from disclosures.models import (
+    AT_THE_COUNTER,
+    DisclosureRequest,
+    LetterKind,
+    LetterStatus,
+    OutcomeKind,
+    Proves,
+    RequestStatus,
+    Ruling,
+)
 from disclosures.requesters.services.people import Proof, person_of
 from disclosures.requesters.views.reading import documents_shown
 from dispatches.models import Dispatch, Status
@@ -81,7 +91,8 @@ class RequestCourse(DraftSteps, EntrySteps, HandoverSteps, NoticeSteps, Revision
         f"{HALF} execute_disclosure:documents=last pay_fee close_request reopen_request remove_execution",
         f"{HALF} close_request:gives_up=True",
         f"{HEARD} rule_appeal:ruling=upheld redecide_appeal execute_disclosure",
-        *(f"{HEARD} rule_appeal:ruling={ruling}" for ruling in Ruling.values),
+        *(f"{HEARD} rule_appeal:ruling={ruling}" for ruling in Ruling.values if ruling != Ruling.WITHDRAWN),
+        f"{HEARD} withdraw_appeal",
         f"{OPPOSED} tell_third_party file_appeal:third_party=True consult_appeal report_appeal rule_appeal",
         f"{STAYED} lift_stay execute_disclosure",
         f"{STAYED} revise_outcome decide_request:kind=partial notify_outcome",
@@ -159,6 +170,7 @@ class RequestCourse(DraftSteps, EntrySteps, HandoverSteps, NoticeSteps, Revision
         self.a_decision_is_a_draft_until_its_approval(case)
         self.nothing_refused_or_revoked_is_shown(case)
         self.nothing_is_disclosed_under_a_stay(case)
+        assert not case.executions.filter(method__in=AT_THE_COUNTER, identity_proof="")
         self.each_document_is_charged_once_and_none_is_forgotten(case)
         assert case.status != RequestStatus.CLOSED or not case.appeals.standing().filter(ruled_on=None)
         if not case.erased_on:
@@ -203,6 +215,8 @@ class RequestCourse(DraftSteps, EntrySteps, HandoverSteps, NoticeSteps, Revision
             assert undated(letter) == self.memory.approved.get(letter.pk)
             assert letter.paper_day >= papers.dispatch_of(letter).approved_on
             self.it_was_issued_with_the_present_facts(letter)
+            offered = told_by(letter).offered_days
+            assert not offered or letter.paper_day <= offered[0] <= offered[-1] != letter.paper_day
         assert self.memory.issued.items() <= now.items()
         self.memory.issued = now
 

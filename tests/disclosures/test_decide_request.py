@@ -136,7 +136,9 @@ def test_what_is_still_waited_for_is_named_and_only_a_dismissal_does_not_wait():
     case = received(values={"intake": Intake.POST}, proofs=[])
     RequestCorrection(case=case, text="x", asked_on=ON).save_as(SYSTEM, action="edit_request")
     asked(case, DepartmentFactory(name="収納課"))
-    ask_third_party(case, document=None, name="第三者", address="", asked_on=ON, due_on=ON, on=ON, actor=SYSTEM)
+    ask_third_party(
+        case, document=None, name="第三者", address="", asked_on=ON, due_on=ON, sends_later=False, on=ON, actor=SYSTEM
+    )
     with pytest.raises(NotYetDecidable) as refusal:
         decided(case)
     for words in ("補正が完了していません", "本人であること", "収納課の回答", "第三者の意見書"):

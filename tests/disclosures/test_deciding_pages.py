@@ -38,6 +38,7 @@ from tests.disclosures.steps import (
     notified,
     remedied,
 )
+from tests.disclosures.test_answer_page import document, part
 from tests.files.test_redaction import BLACK, changed, written
 from tests.incidents.pages import signed_in
 from tests.organization.factories import DepartmentFactory, person
@@ -82,22 +83,18 @@ def test_a_department_is_asked_answers_with_a_phrase_and_the_office_reads_it(off
     assert SUBJECT in page
     assert "録音もさがしてください。" in page
     assert not [words for words in PERSON.values() if words in page]
-    answer = {
-        "is_held": "yes", "opinion": "", "lock": 0, **rows("documents", {"title": TITLE, "pages": "３枚"}),
-        **rows("withheld", {"document": "", "part": "氏名", "ground": f"{phrase.ground_id}-{phrase.pk}", "reason": ""}),
-    }  # fmt: skip
+    answer = {"is_held": "yes", "lock": 0} | document(1, title=TITLE, pages="３枚", has_withheld="yes")
+    answer |= part(1, 1, part="氏名", ground=f"{phrase.ground_id}-{phrase.pk}")
     assert clerk.post(url("answer_referral", referral.pk), answer).status_code == 303
     assert "文書の有無を回答する" not in text(clerk, "/")
     page = tab(office, case, "course")
     assert all(words in page for words in ("回答済", TITLE, "3枚", REASON, "法第78条第1項第2号"))
 
 
-def test_what_is_wrong_in_an_answer_is_named_with_its_row_and_what_was_typed_stays(case):
-    (referral,) = asked(case)
-    known, clerk = ground(), signed_in(Role.CLERK, referral.department)
+def test_what_is_wrong_in_the_documents_is_named_with_its_row_and_what_was_typed_stays(office, case):
     typed = {
-        "is_held": "yes", "opinion": "開示してよい。", "lock": 0, **rows("documents", {"title": TITLE, "pages": "3"}),
-        **rows("withheld", {"document": "1", "part": "氏名", "ground": str(known.pk), "reason": REASON}),
+        "lock": case.lock, **rows("documents", {"title": TITLE, "pages": "3"}),
+        **rows("withheld", {"document": "1", "part": "同席者の氏名", "ground": str(ground().pk), "reason": REASON}),
     }  # fmt: skip
     cases = [
         ({"documents.title": "", "documents.pages": "3"}, "1行目：「文書の件名」を入力してください。"),
@@ -105,16 +102,11 @@ def test_what_is_wrong_in_an_answer_is_named_with_its_row_and_what_was_typed_sta
         ({"withheld.document": "2"}, "1行目：「文書の行」は、1から1まで"),
         ({"withheld.reason": ""}, "1行目：「理由」を入力するか、文例を選択してください。"),
         ({"withheld.ground": "99"}, "選択肢の中から選択してください"),
-        ({"is_held": "no"}, "保有していないときは、対象文書を空欄にしてください。"),
-        ({"is_held": ""}, "保有の有無を選択してください。"),
     ]
     for wrong, words in cases:
-        with rolled_back(wrong):
-            answer = clerk.post(url("answer_referral", referral.pk), typed | wrong)
-            page = answer.content.decode()
-            assert (answer.status_code, words in page, "開示してよい。" in page) == (422, True, True)
-            referral.refresh_from_db()
-            assert referral.answered_on is None
+        answer = office.post(url("edit_documents", case.pk), typed | wrong)
+        assert (answer.status_code, words in answer.text, "同席者の氏名" in answer.text) == (422, True, True)
+    assert not case.documents.exists()
 
 
 def test_after_a_return_a_department_finds_its_answer_and_the_reason(office, case):
@@ -171,7 +163,8 @@ def test_of_what_is_to_be_corrected_only_the_documents_are_asked(office):
 
 
 def send(office, outcome, content, **typed):
-    given = {"method": "online", "executed_on": ON.isoformat(), "sheets": "3", "fee": "30"} | typed
+    given = {"method": "online", "executed_on": ON.isoformat(), "sheets": "3", "fee": "30", "priced": "0"}
+    given |= {"payment": "unpaid"} | typed
     copy = {"file": SimpleUploadedFile("写し.pdf", content, "application/pdf")} if content is not None else {}
     return office.post(url("execute_disclosure", outcome.case_id, outcome.pk), given | copy)
 
@@ -263,8 +256,8 @@ def test_the_page_asks_no_more_for_more_documents_and_results(office):
     asked_for = []
     for number in (1, 3):
         case = documented(received(), *(Found(f"文書{one}", 1, [name_withheld()]) for one in range(number)))
-        for document in case.documents.all():
-            notified(case, kind=OutcomeKind.PARTIAL, documents=[document])
+        for row in case.documents.all():
+            notified(case, kind=OutcomeKind.PARTIAL, documents=[row])
         office.get(case.get_absolute_url())
         with CaptureQueriesContext(connection) as queries:
             whole_page(office, case)

@@ -209,7 +209,8 @@ def test_a_letter_that_was_approved_and_sent_before_its_typing_keeps_both_days(d
     page = desk.clerk.get(case.get_absolute_url())
     press(desk.clerk, page, number="1", **BLANKS, **{named(page, "text_purpose"): "相談のため"})
     edited(case.letters.get(), paper_day=day)
-    assert press(desk.clerk, case, approved_on=day, approver="情報公開課長", sent_on=day).status_code == 303
+    left = {"issuing": "left", "sent_on": day, "means": "letter"}
+    assert press(desk.clerk, case, approved_on=day, approver="情報公開課長", **left).status_code == 303
     assert (case.outcomes.get().decided_on, case.outcomes.get().notified_on) == (day, day)
 
 
@@ -384,9 +385,16 @@ def test_a_draft_ends_when_its_request_turns_out_to_be_of_another_kind(desk):
     (referral,) = asked(case, Department.objects.get(name="健康推進課"), on=TODAY, due_on=TODAY)
     answered(referral, on=TODAY)
     documented(again(case))
-    refusal = {"kind": "absent", "reason": "該当する相談の記録を作成していないため。", "doubts_seen": []}
-    assert press(desk.clerk, case, **SUBMIT | refusal).status_code == 303
-    given = {"subject": case.opened("subject"), "person": None, "proofs": None, "on": TODAY, "actor": SYSTEM}
+    refusal = {"kind": "absent", "reason": "該当する相談の記録を作成していないため。"}
+    assert press(desk.clerk, press(desk.clerk, case, preview="1", **refusal), **SUBMIT).status_code == 303
+    given = {
+        "subject": case.opened("subject"),
+        "information": "",
+        "person": None,
+        "proofs": None,
+        "on": TODAY,
+        "actor": SYSTEM,
+    }
     edit_request(case, kind="correction", values={"disclosed_on": TODAY}, lock=again(case).lock, **given)
     assert (case.outcomes.drafts().count(), case.letters.get().stage) == (0, "dropped")
 

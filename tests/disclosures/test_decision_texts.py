@@ -25,7 +25,8 @@ from tests.disclosures.factories import ground, proof_kind, received, reference,
 from tests.disclosures.letters import drafted, text
 from tests.disclosures.pages import desk_form
 from tests.disclosures.standing import again
-from tests.disclosures.steps import TITLE, asked, documented, name_withheld, notified
+from tests.disclosures.steps import TITLE, all_titles, asked, documented, name_withheld, notified
+from tests.disclosures.test_answer_page import document, part
 from tests.disclosures.test_desk import BLANKS, SUBMIT, answered_request, office, press
 from tests.disclosures.test_law_requests import won
 from tests.dispatches.desk import TODAY, browser
@@ -55,11 +56,10 @@ def _fathers_request(phrase):
     child = {"principal_name": "見本　一郎", "principal_address": CHILD_ADDRESS}
     case = received(TODAY, values=values, person=child, proofs=proofs)
     (referral,) = asked(case, Department.objects.get(name="健康推進課"), on=TODAY, due_on=TODAY)
-    answer = {
-        "lock": referral.lock, "is_held": "yes", "opinion": OPINION, "documents.title": TELLING_TITLE,
-        "documents.pages": "47", "withheld.document": "1", "withheld.part": "全部",
-        "withheld.ground": f"{phrase.ground_id}-{phrase.pk}", "withheld.reason": CIRCUMSTANCE,
-    }  # fmt: skip
+    answer = {"lock": referral.lock, "is_held": "yes", "opinion": OPINION}
+    answer |= document(1, title=TELLING_TITLE, pages="47", has_withheld="yes")
+    answer |= document(1, purpose="other", purpose_text="相談のため")
+    answer |= part(1, 1, part="全部", ground=f"{phrase.ground_id}-{phrase.pk}", reason=CIRCUMSTANCE)
     holder = browser(person(Role.CLERK, referral.department))
     assert holder.post(reverse("answer_referral", args=[referral.pk]), answer).status_code == 303
     return again(case)
@@ -89,10 +89,8 @@ def test_one_decision_discloses_one_part_withholds_another_and_says_that_a_third
     )
     client_name = Held("依頼者の氏名", "交付を依頼した私人が分かるため。", ground())
     case = answered_request(Found("戸籍の交付申請書", 1, [seal]), Found("住民票の交付申請書", 1, [client_name]))
-    remark = "窓口と郵送の申請書を調査しました。"
-    as_released = {"reason": remark, "reason-group": []}  # today's page asks a 部分開示 for no reason of its own
-    paper = issued_text(desk, case, kind="partial", **as_released, **ABSENT)
-    said = [seal.part, "第3号イ", client_name.part, "第1項第2号", "不存在", remark, *ABSENT.values()]
+    paper = issued_text(desk, case, kind="partial", **ABSENT)
+    said = [seal.part, "第3号イ", client_name.part, "第1項第2号", "不存在", *ABSENT.values()]
     assert [words for words in said if paper.count(words) != 1] == []
     outcome = case.outcomes.get()
     assert (outcome.kind, again(case).status) == ("partial", "decided")
@@ -127,9 +125,10 @@ def test_a_father_who_lives_apart_reads_the_reason_once_and_nothing_that_the_dep
     assert again(desk.fathers).status == "closed"
 
 
-def test_a_refusal_names_its_documents_when_the_office_says_so_and_for_a_released_program(desk):
-    for typed in ({"names_titles": "on"}, {"names_titles-asked": []}):
-        assert TELLING_TITLE in press(desk.clerk, desk.fathers, preview="1", **refusal(desk) | typed).context["paper"]
+def test_a_refusal_names_its_documents_when_the_office_says_so(desk):
+    naming = refusal(desk) | {"names_titles": "on"}
+    assert TELLING_TITLE in press(desk.clerk, desk.fathers, preview="1", **naming).context["paper"]
+    assert "件名に、開示しない情報がないこと" in errors_of(press(desk.clerk, desk.fathers, checked_titles=[], **naming))
     press(desk.clerk, desk.fathers, **refusal(desk))
     assert TELLING_TITLE not in desk.clerk.get(desk.fathers.get_absolute_url()).context["paper"]
 
@@ -140,25 +139,23 @@ def letter_after_ruling(first_kind, **decision):
     appeal = won(notified(case, kind=OutcomeKind(first_kind), reason=CIRCUMSTANCE, particulars=particulars))
     if decision["kind"] == "partial":
         decision["withheld"] = [Part(case.documents.get(), "所見", ground(), CIRCUMSTANCE)]
+    decision["checked_titles"] = all_titles(case)
     redecide_appeal(appeal, decided_on=TODAY, reason=CIRCUMSTANCE, on=TODAY, actor=SYSTEM, **decision)
     subject = next(row for row in subjects_of(again(case)) if row.kind == LetterKind.DECISION and row.appeal)
     return draft_letter(again(case), about=subject.key, paper_day=TODAY, actor=SYSTEM)
 
 
 @pytest.mark.parametrize(
-    ("first_kind", "kind", "is_named", "is_warned"),
+    ("first_kind", "kind", "is_named"),
     [
-        ("existence_refused", "refused", False, False),
-        ("refused", "partial", True, True),
-        ("refused", "full", True, False),
+        ("existence_refused", "refused", False),
+        ("refused", "partial", True),
+        ("refused", "full", True),
     ],
 )
-def test_a_title_that_was_kept_back_does_not_go_out_unnoticed_after_a_ruling(
-    desk, first_kind, kind, is_named, is_warned
-):
+def test_a_title_that_was_kept_back_does_not_go_out_unnoticed_after_a_ruling(desk, first_kind, kind, is_named):
     letter = letter_after_ruling(first_kind, kind=OutcomeKind(kind))
     assert (TELLING_TITLE in LETTERS.page(letter, {})) == is_named
-    assert ("件名と枚数" in "".join(LETTERS.cautions(letter))) == is_warned
 
 
 def test_the_desk_points_out_what_a_typed_reason_would_tell_a_representative(desk):

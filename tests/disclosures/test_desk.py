@@ -28,7 +28,7 @@ from organization.reorganizing import NewDepartment, reorganize
 from printing.models import SheetLayout
 from tests.disclosures.factories import PERSON, received, reference
 from tests.disclosures.letters import edited, on_the_way, text, ward
-from tests.disclosures.pages import desk_form, usual_answers
+from tests.disclosures.pages import desk_form, post_issued_letter, title_keys, usual_answers
 from tests.disclosures.standing import again
 from tests.disclosures.steps import TITLE, answered, asked, correction, decided, name_withheld, notified, remedied
 from tests.dispatches import desk as papers
@@ -80,10 +80,20 @@ _office, desk = shared(office)
 
 
 def press(client, page, **typed):
-    """Send the form of `page`, a response or a request's desk, with the usual answers to its open questions."""
+    """Send the form of `page`, a response or a request's desk, with the usual answers to its open questions.
+
+    A letter that this issues is posted next.
+    """
     page = client.get(page.get_absolute_url()) if isinstance(page, DisclosureRequest) else page
     action, values = desk_form(page)
-    return client.post(action, values | usual_answers(page) | typed)
+    response = client.post(action, values | usual_answers(page) | typed)
+    is_asked_about_titles = response.status_code == 422 and "文書ごとにチェック" in response.text
+    if is_asked_about_titles and "checked_titles" not in typed:  # the typed decision has brought their boxes up
+        return press(client, response, **typed, checked_titles=title_keys(response))
+    issues = (values | typed).get("issuing") == "print" and "submit_for_approval" not in typed
+    if issues and response.status_code == 303:
+        return post_issued_letter(client, response)
+    return response
 
 
 def named(page, start):
@@ -213,7 +223,8 @@ def test_another_letter_is_written_and_issued_there_and_then_offered_for_printin
     page = press(desk.clerk, case, number="8総第4号", preview="1")
     assert ("8総第4号" in page.context["paper"], case.letters.count()) == (True, 0)
     press(desk.clerk, page)
-    page, letter = desk.clerk.get(press(desk.clerk, case)["Location"]), case.letters.issued().get()
+    issued = desk.clerk.post(*desk_form(desk.clerk.get(case.get_absolute_url())))
+    page, letter = desk.clerk.get(issued["Location"]), case.letters.issued().get()
     assert (letter.number, reverse("print_letter", args=[case.pk, letter.pk]) in page.text) == ("8総第4号", True)
 
 
@@ -328,7 +339,9 @@ def test_a_request_that_is_gone_gives_back_what_was_typed_under_its_label(desk):
 
 def test_an_unsent_correction_leads_the_desk_and_a_dismissal_ends_the_wait(desk):
     case = received(TODAY, values={"intake": "post"}, proofs=[])
-    row = ask_request_correction(case, text="住民票の写し", asked_on=TODAY, due_on=LAST, on=TODAY, actor=SYSTEM)
+    row = ask_request_correction(
+        case, text="住民票の写し", asked_on=TODAY, due_on=LAST, sends_later=False, on=TODAY, actor=SYSTEM
+    )
     row.store_as(SYSTEM, action="edit_request", is_notice_unsent=True)
     leads = current(steps_of(again(case), RULES, TODAY)).title
     row.store_as(SYSTEM, action="edit_request", is_notice_unsent=False)

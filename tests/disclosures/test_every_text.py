@@ -201,7 +201,9 @@ def test_a_name_that_is_corrected_in_the_same_form_is_refused():
     values = {"transferred_from": "架空太郎", "transferred_on": RECEIVED_ON}
     given = {"subject": SUBJECT, "proofs": None, "lock": case.lock, "on": ON, "actor": SYSTEM}
     with refused(ValidationError, match="「移送元」に"):
-        edit_request(case, values=values, person=PERSON | {"name": "架空　太郎"}, **given)
+        edit_request(
+            case, kind=case.kind, information="", values=values, person=PERSON | {"name": "架空　太郎"}, **given
+        )
 
 
 def test_everybody_of_the_request_is_known_in_any_spelling():

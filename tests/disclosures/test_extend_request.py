@@ -29,6 +29,8 @@ def extended(case, actor=SYSTEM, **given):
     call = {
         "extended_on": LAST,
         "extension_reason": "対象文書が多いため",
+        "extension_days": 30,
+        "sends_later": False,
         "lock": case.lock,
         "on": TODAY,
         "actor": actor,
@@ -39,7 +41,7 @@ def extended(case, actor=SYSTEM, **given):
 def told_of_mass(case, actor=SYSTEM, **given):
     call = {
         "mass_notified_on": LAST, "rest_by": date(2024, 12, 27), "mass_reason": "著しく大量であるため",
-        "lock": case.lock, "on": TODAY, "actor": actor,
+        "sends_later": False, "lock": case.lock, "on": TODAY, "actor": actor,
     }  # fmt: skip
     return notify_mass(case, **call | given)
 

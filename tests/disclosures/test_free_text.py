@@ -36,6 +36,7 @@ from history.casekeys import CaseKey
 from organization.models import Role
 from tests.disclosures import letters, steps
 from tests.disclosures.factories import received, terms
+from tests.disclosures.pages import title_keys
 from tests.disclosures.redaction import records
 from tests.dispatches import desk
 from tests.ending import end_transaction
@@ -123,15 +124,20 @@ def open_correction(w):
 
 def ask_third_party(w):
     values = {"document": w.case.documents.first(), "name": "架空　次郎", "address": "架空市", "asked_on": DAY}
-    return third_parties.ask_third_party(w.case, due_on=DUE, **values, **BY)
+    return third_parties.ask_third_party(w.case, due_on=DUE, sends_later=False, **values, **BY)
 
 
 ASKED = after(
-    at.opened, row=lambda w: corrections.ask_request_correction(w.case, text="年度", asked_on=DAY, due_on=DUE, **BY)
+    at.opened,
+    row=lambda w: corrections.ask_request_correction(
+        w.case, text="年度", asked_on=DAY, due_on=DUE, sends_later=False, **BY
+    ),
 )
 EXTENDED = after(
     at.opened,
-    row=lambda w: extending.extend_request(w.case, extended_on=DAY, extension_reason="多量", lock=w.case.lock, **BY),
+    row=lambda w: extending.extend_request(
+        w.case, extended_on=DAY, extension_reason="多量", lock=w.case.lock, extension_days=30, sends_later=False, **BY
+    ),
 )
 CORRECTING = after(at.opened, row=open_correction)
 LAPSED = after(at.answered, row=lambda w: representation.report_authority_loss(w.case, reported_on=DAY, **BY))
@@ -165,6 +171,7 @@ LISTED = after(
 
 FIRST = object()  # of a list of choices
 ALL_HELD = {"absent_part": "", "absent_reason": ""}
+PARTIAL = {"kind": OutcomeKind.PARTIAL, "part": ""}
 HELD = {"is_held": "yes", "absent_reason": ""}
 HELD |= {f"document-{number}-has_withheld": "yes" for number in range(1, 5)}
 HELD |= {f"document-{number}-purpose": "other" for number in range(1, 5)}
@@ -204,7 +211,7 @@ WALKS = [
     (at.opened, "withdraw_request case"),
     (at.opened, "file_inaction_appeal case"),
     (at.opened, "decide_request case", {"kind": OutcomeKind.TRANSFERRED, "conferred_on": TODAY, **ALL_HELD}),
-    (at.answered, "decide_request case", {"kind": OutcomeKind.PARTIAL, "part": "", "transferred_to": ""}),
+    (at.answered, "decide_request case", {**PARTIAL, "transferred_to": ""}),
     (ASKED, "take_back_request_correction case row", {"is_false_entry": "on"}),
     (EXTENDED, "take_back_extension case", {"is_false_entry": "on"}),
     (at.referred, "answer_referral referral", HELD, "clerk"),
@@ -213,7 +220,7 @@ WALKS = [
     (at.referred, "remove_referral referral"),
     (at.answered, "return_referral referral", {"due_on": LATER}),
     (at.answered, "edit_documents case"),
-    (at.answered, "view_disclosurerequest case", {"kind": OutcomeKind.PARTIAL, "part": "", **BLANKS}),
+    (at.answered, "view_disclosurerequest case", PARTIAL | BLANKS),
     (at.answered, "view_disclosurerequest case", {"kind": OutcomeKind.REFUSED, "phrase": FIRST}),
     (at.answered, "ask_third_party case", {"basis": FIRST, "document": FIRST, "due_on": LATER}),
     (LAPSED, "revoke_authority_loss case"),
@@ -337,6 +344,8 @@ class Walker:
         values, texts = self.filled(route, form, typed)
         with watched() as (encrypted, written):
             answer = client.post(action, values)
+            if answer.status_code == 422 and (titles := title_keys(answer)):  # of the titles as they were typed
+                answer = client.post(action, values | {"checked_titles": titles})
             records.work()
             end_transaction()
             indexing.complete()
@@ -358,7 +367,7 @@ class Walker:
         """The form with a text of its own in each box, today in each required date, and a choice where one is due."""
         values, texts = {}, {}
         for name, value in form.form_values():
-            if not name.endswith("-group"):  # as a program, which may fill boxes that no one choice asks for together
+            if not name.endswith("-group"):  # so that every box is filled, though no one choice asks for all
                 values.setdefault(name, []).append(value)
         given = {}
         for one in form.xpath(".//input[@type='radio' or @name='codes'][not(@disabled)] | .//option[@value!='']"):

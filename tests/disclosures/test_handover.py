@@ -4,6 +4,7 @@ from datetime import timedelta
 from functools import partial
 
 import pytest
+from django.core.exceptions import ValidationError
 from django.urls import reverse
 from django.utils import timezone
 
@@ -20,7 +21,8 @@ from disclosures.execution.services.returns import record_copy_return
 from disclosures.execution.services.third_parties import tell_third_party
 from disclosures.letters.facts import last_day_to_apply_on
 from disclosures.letters.services.issues import set_day
-from disclosures.models import DisclosureRequest, ExecutionPolicy, FeeSchedule
+from disclosures.letters.told import told_by
+from disclosures.models import DisclosureRequest, Execution, ExecutionPolicy, FeeSchedule
 from disclosures.statistics.breakdowns import breakdowns
 from dispatches.models import Mode
 from history.writing import SYSTEM
@@ -28,7 +30,7 @@ from home.inbox import inbox_of
 from organization.models import Department, Role
 from tests.disclosures.factories import PERSON, received, reference
 from tests.disclosures.letters import drafted, edited, text
-from tests.disclosures.standing import again
+from tests.disclosures.standing import again, row_of
 from tests.disclosures.steps import ON, TITLE, asked, decided, documented, executed, heard, name_withheld, notified
 from tests.disclosures.test_desk import BLANKS, answered_request, office, press
 from tests.disclosures.test_law_requests import won
@@ -38,7 +40,7 @@ from tests.organization.factories import person
 from tests.printing.papers import fold, text_of
 from tests.visiting import Visitor, words_of
 from tests.wards import shared
-from tests.writes import rolled_back
+from tests.writes import refused, rolled_back
 
 pytestmark = pytest.mark.django_db
 _office, desk = shared(office)
@@ -54,14 +56,14 @@ def notified_at_the_desk(method="copy", documents=None):
         page = clerk.open(reverse("edit_documents", args=[case.pk]))
         clerk.press(page, page.primary()[0], documents)
     press(clerk.client, case, kind="full", is_as_wished="yes", number="8総第1号", **BLANKS)
-    press(clerk.client, case, sending="now", means="letter")
+    press(clerk.client, case)
     end_transaction()
     return case
 
 
 def paid_for_posting():
     case = notified_at_the_desk("sending")
-    record_payment(case.outcomes.get(), amount=230, paid_on=TODAY, on=TODAY, actor=SYSTEM)
+    record_payment(case.outcomes.get(), amount=230, paid_on=TODAY, seen=0, on=TODAY, actor=SYSTEM)
     end_transaction()
     return case
 
@@ -345,9 +347,8 @@ class TestCopiesAtTheCounter:
         letter = edited(edited(letter, execution="\n".join(lines)), purpose="相談のため")
         set_day(letter, ON + timedelta(4))
         assert f"{format_date(ON + timedelta(7))}から" in text(letter, "execution")
-        last_to_apply = last_day_to_apply_on(letter.case, letter.paper_day)
-        assert last_to_apply > last_day
-        assert f"から{format_date(last_to_apply)}まで" in text(letter, "execution")
+        assert told_by(letter).offered_days[-1] >= last_day_to_apply_on(letter.case, letter.paper_day) > last_day
+        assert f"から{format_date(OfficeDays().open_day(last_day + timedelta(4)))}まで" in text(letter, "execution")
 
     def test_the_untouched_form_records_nothing_and_an_early_day_is_asked_about(self, officer):
         page = officer.press("請求者が来庁した", "写しの交付を登録")
@@ -391,7 +392,8 @@ class TestCopiesByPost:
         assert "原本を添付" in officer.page().response.text
 
     def test_money_that_was_entered_with_its_execution_can_outlast_it(self, officer):
-        execution = executed(officer.case.outcomes.get(), on=TODAY, method="sending", fee=230, paid_on=TODAY)
+        as_stored = {"method": "sending", "executed_on": TODAY, "fee": 230, "paid_on": TODAY}
+        execution = row_of(officer.case, Execution, outcome=officer.case.outcomes.get(), **as_stored)
         assert officer.undo("remove_execution", execution).status == 422
         officer.undo("remove_execution", execution, payment="kept")
         assert officer.home() == (["写しを送付する"], [])
@@ -411,19 +413,14 @@ class TestCopiesByPost:
         officer.record("費用の還付を登録", retention_years="5")
         assert (officer.figures(), officer.chip()) == ([1, 12, 120], "終了")
 
-    def test_a_released_post_to_the_desk_still_hands_over_and_closes(self, officer):
+    def test_nothing_is_shown_or_given_at_the_counter_without_a_check_of_identity(self, officer):
         outcome = officer.case.outcomes.get()
-        step = reverse("execute_disclosure", args=[officer.case.pk, outcome.pk])
-        values = {
-            "method": "copy",
-            "executed_on": TODAY,
-            "fee": 30,
-            "paid_on": TODAY,
-            "closes": "on",
-            "retention_years": 5,
-        }
-        officer.visitor.client.post(f"{reverse('advance_request', args=[officer.case.pk])}?step={step}", values)
-        assert (officer.chip(), officer.case.executions.get().paid_on) == ("終了", TODAY)
+        address = reverse("execute_disclosure", args=[officer.case.pk, outcome.pk])
+        for method in ("reading", "copy", "both"):
+            values = {"method": method, "executed_on": TODAY, "fee": 0}
+            assert officer.visitor.client.post(address, values).status_code == 422
+            with refused(ValidationError, match="本人確認"):
+                executed(outcome, on=TODAY, method=method, identity_proof="")
 
 
 class TestPaidCopies:

@@ -234,7 +234,7 @@ def test_a_disclosure_on_a_special_basis_follows_the_mandatory_hearing(case):
     with pytest.raises(ValidationError, match="第86条第2項"):
         decided(case, **special)
     given = {"document": None, "name": "第三者", "address": "", "asked_on": ON, "due_on": ON}
-    third = ask_third_party(case, **given, basis="discretion", basis_reason="保護のため。", **BY)
+    third = ask_third_party(case, sends_later=False, **given, basis="discretion", basis_reason="保護のため。", **BY)
     hearing = drafted(case, LetterKind.THIRD_PARTY, ON, third_party=third)
     assert text(hearing, "hearing") == "同法第86条第2項第2号\n保護のため。"
     assert "開示に反対する" in enclosure_html(hearing, letters.words_of(hearing))
@@ -414,7 +414,15 @@ def test_no_letter_goes_out_without_advice_or_under_the_name_of_another_body(uni
 
 def test_the_other_holders_extension_a_used_number_and_a_missing_telephone_are_pointed_out(units, office, case):
     case = held(case, (units["tax"], [Found("甲")]), (units["school"], [Found("乙")]))
-    case = extend_request(case, extended_on=ON, extension_reason="確認のため。", lock=case.lock, **BY)
+    case = extend_request(
+        case,
+        extended_on=ON,
+        extension_reason="確認のため。",
+        lock=case.lock,
+        extension_days=30,
+        sends_later=False,
+        **BY,
+    )
     first, second = (
         edited(letters.draft_letter(case, about=one.key, paper_day=ON, actor=SYSTEM)) for one in subjects_of(case)
     )
@@ -458,10 +466,10 @@ def test_issuing_shows_the_finished_page_and_links_to_what_is_missing(office, ca
 
 def test_a_draft_of_an_earlier_release_or_of_other_days_is_drafted_again(case):
     given = {"extended_on": ON, "extension_reason": "確認のため。", **BY}
-    case = extend_request(case, extension_days=10, lock=case.lock, **given)
+    case = extend_request(case, extension_days=10, lock=case.lock, sends_later=False, **given)
     letter = edited(drafted(case, LetterKind.EXTENSION, ON))
     assert text(letter, "due") == "10日間延長し、令和6年7月13日までとします。"
-    extend_request(case, extension_days=20, lock=case.lock, **given)
+    extend_request(case, extension_days=20, lock=case.lock, sends_later=False, **given)
     with pytest.raises(letters.Outdated, match="決定の期限、延長する日数が変わりました"):
         issued(letter)
     old = letters.redraft_letter(letter, actor=SYSTEM)

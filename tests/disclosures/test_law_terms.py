@@ -75,7 +75,10 @@ def test_row_15_an_extension_has_its_own_days(day, days, due):
     on = date.fromisoformat(day)
     given = {"extended_on": on, "extension_reason": "確認のため。", "lock": 0, "on": on, "actor": SYSTEM}
     case = received(on)
-    assert extend_request(case, extension_days=days, **given | {"lock": case.lock}).due_on.isoformat() == due
+    assert (
+        extend_request(case, extension_days=days, sends_later=False, **given | {"lock": case.lock}).due_on.isoformat()
+        == due
+    )
     assert told(f"--received-on {day} --extension-days {days}")["day"] == due
 
 

@@ -14,6 +14,7 @@ from disclosures.letters.services import words_of
 from disclosures.models import LetterStatus, Proves
 from disclosures.requesters.services.people import Proof
 from disclosures.requesters.services.representation import report_authority_loss, revoke_authority_loss
+from dispatches.errors import NoLongerDraft
 from history.writing import SYSTEM
 from organization.models import Role
 from printing.models import SheetLayout
@@ -74,7 +75,7 @@ def test_no_decision_is_sent_to_a_representative_who_has_lost_authority(office):
     case = decided(by_agent()).case
     letter = edited(drafted(case, paper_day=ON))
     report_authority_loss(case, reported_on=LATER, on=LATER, actor=SYSTEM)
-    with pytest.raises(services.NoLongerDraft, match="取りやめ"):
+    with pytest.raises(NoLongerDraft, match="取りやめ"):
         issued(letter)
     assert url("issue_letter", letter) not in office.get(url("view_letter", letter)).text
     assert next_step(case, LATER) == "終了"

@@ -58,7 +58,9 @@ def warnings(letter):
 
 @pytest.mark.parametrize(("day", "set_to"), [(ON, "令和6年6月27日"), (ON + 9 * DAY, "到達の日から１４日以内")])
 def test_a_correction_is_asked_for_with_a_period(rows, day, set_to):
-    ask_request_correction(rows["case"], text="年度を特定してください。", asked_on=day, due_on=None, **BY)
+    ask_request_correction(
+        rows["case"], text="年度を特定してください。", asked_on=day, due_on=None, sends_later=False, **BY
+    )
     letter = drafted(rows["case"], LetterKind.CORRECTION, day)
     for wrong in ("", "速やかに", day.isoformat()):
         with pytest.raises(letters.Incomplete, match="補正の期限"):
@@ -67,7 +69,9 @@ def test_a_correction_is_asked_for_with_a_period(rows, day, set_to):
 
 
 def test_a_correction_may_ask_its_reader_to_fill_something_in(rows):
-    ask_request_correction(rows["case"], text="年度を記入してください。", asked_on=ON, due_on=ON + 9 * DAY, **BY)
+    ask_request_correction(
+        rows["case"], text="年度を記入してください。", asked_on=ON, due_on=ON + 9 * DAY, sends_later=False, **BY
+    )
     letter = drafted(rows["case"], LetterKind.CORRECTION, ON)
     for blank in (TO_FILL, "記入してください", "（補正の内容を記入してください）"):
         with pytest.raises(letters.Incomplete, match="補正を求める内容"):
@@ -226,7 +230,15 @@ def test_the_fee_of_a_request_is_recorded_with_its_reduction_and_owed_until_it_i
 
 
 def test_the_notice_of_an_extension_stays_a_step_after_the_decision(rows):
-    case = extend_request(rows["case"], extended_on=ON, extension_reason="確認のため。", lock=rows["case"].lock, **BY)
+    case = extend_request(
+        rows["case"],
+        extended_on=ON,
+        extension_reason="確認のため。",
+        lock=rows["case"].lock,
+        extension_days=30,
+        sends_later=False,
+        **BY,
+    )
 
     def step():
         (one,) = (one for one in steps_of(again(case), {"draft_letter"}, ON) if one.title == "期限の延長の通知")

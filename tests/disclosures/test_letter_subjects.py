@@ -7,7 +7,7 @@ import pytest
 from django.urls import reverse
 
 from disclosures.decisions.services.deciding import remove_outcome
-from disclosures.execution.services.executing import NotExecutable, execute_disclosure
+from disclosures.execution.services.executing import NotExecutable
 from disclosures.kinds import RequestKind
 from disclosures.letters.services import words_of
 from disclosures.letters.subjects import subjects_of
@@ -30,6 +30,7 @@ from tests.disclosures.letters import (
     ward,
 )
 from tests.disclosures.pages import tab
+from tests.disclosures.steps import executed
 from tests.incidents.pages import signed_in
 from tests.wards import shared
 
@@ -90,17 +91,16 @@ def test_who_was_told_of_one_decision_is_told_of_the_next_one_before_it_is_carri
     for outcome in outcomes:
         issued(drafted(case, LetterKind.DECISION, outcome=outcome))
     issued(drafted(case, LetterKind.THIRD_PARTY_TOLD, DECIDED_ON - timedelta(days=5), outcome=outcomes[0]))
-    values = {"method": "reading", "applied_on": None, "executed_on": LATER, "sheets": None, "fee": 0, "paid_on": None}
-    given = {"values": values, "copy": None, "on": LATER, "actor": SYSTEM}
-    execute_disclosure(outcomes[0], **given)
+    given = {"method": "reading", "sheets": None, "fee": 0, "on": LATER}
+    executed(outcomes[0], **given)
     with pytest.raises(NotExecutable, match="開示決定を通知していません"):
-        execute_disclosure(outcomes[1], **given)
+        executed(outcomes[1], **given)
     page = tab(office, case, "course")
     assert reverse("tell_third_party", args=[case.pk, party.pk]) in page
     issued(drafted(case, LetterKind.THIRD_PARTY_TOLD, DECIDED_ON, outcome=outcomes[1]))
     party.refresh_from_db()
     assert party.told_on == DECIDED_ON
-    execute_disclosure(outcomes[1], **given)
+    executed(outcomes[1], **given)
 
 
 def test_each_of_two_complaints_about_one_decision_is_put_to_the_council(case):

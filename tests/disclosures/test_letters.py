@@ -13,6 +13,7 @@ from disclosures.letters import services
 from disclosures.letters.services import HEAD, words_of
 from disclosures.letters.subjects import subjects_of
 from disclosures.models import Letter, LetterKind, LetterStatus, OutcomeKind
+from dispatches.errors import NoLongerDraft
 from history.errors import IssuedIsFrozen, StaleEdit
 from history.writing import SYSTEM
 from organization.models import Role
@@ -144,7 +145,7 @@ def test_what_went_out_never_changes_and_reprints_word_for_word(letter, office):
     for service in (services.edit_letter, services.drop_letter, services.issue_letter):
         given = {"edit_letter": {"number": "", "paper_day": TOLD_ON, "head": {}, "texts": {}, "lock": letter.lock}}
         given["issue_letter"] = {"lock": letter.lock, "on": LATER}
-        with pytest.raises(services.NoLongerDraft):
+        with pytest.raises(NoLongerDraft):
             service(letter, actor=SYSTEM, **given.get(service.__name__, {}))
     letter.number = "別の番号"
     with pytest.raises(IssuedIsFrozen):

@@ -123,8 +123,8 @@ def test_what_nobody_holds_has_no_documents_and_no_handing_over_and_closes_with_
     assert later_steps(w, case) == ["決定の通知", "終了"]
     decided(again(case), OutcomeKind.ABSENT, reason="作成していないため。")
     form = press(w, desk(w, case), "通知日のみ登録")
-    with rolled_back():  # a released program knows no retention period
-        Visitor(w.clerk).client.post(form.url, {"notified_on": str(TODAY)})
+    with rolled_back("without a retention period"):
+        press(w, form, "決定を通知した", retention_years="")
         assert (again(case).status, again(case).outcomes.get().notified_on) == ("decided", TODAY)
     page = press(w, form, "決定を通知した", retention_years="3")
     assert "請求を終了しました" in page.response.text

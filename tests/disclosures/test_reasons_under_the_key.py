@@ -44,7 +44,7 @@ def erased(case):
 
 def extended(case):
     given = {"extended_on": steps.ON, "extension_reason": f"{TRACE}の記録が多いため", "on": steps.ON}
-    return extend_request(case, lock=case.lock, actor=SYSTEM, **given)
+    return extend_request(case, lock=case.lock, extension_days=30, sends_later=False, actor=SYSTEM, **given)
 
 
 def recorded(auditor, row):

@@ -53,7 +53,16 @@ def test_neither_name_nor_address_nor_subject_stands_in_the_database_or_its_trai
     values = {"is_resident": False}
     moved = PERSON | {"address": "中野区中野九丁目99番99号"}
     edit_request(
-        case, values=values, subject=SUBJECT, person=moved, proofs=None, lock=case.lock, on=RECEIVED_ON, actor=SYSTEM
+        case,
+        kind=case.kind,
+        information="",
+        values=values,
+        subject=SUBJECT,
+        person=moved,
+        proofs=None,
+        lock=case.lock,
+        on=RECEIVED_ON,
+        actor=SYSTEM,
     )
     database = whole_database()
     assert case.kind in database  # the reader reads

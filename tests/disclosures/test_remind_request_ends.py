@@ -55,7 +55,16 @@ def test_a_deadline_that_moved_is_told_anew():
     case = received()
     person(Role.OFFICE)
     assert told(7) == [1]
-    extend_request(case, extended_on=LAST, extension_reason="多いため", lock=case.lock, on=LAST, actor=SYSTEM)
+    extend_request(
+        case,
+        extended_on=LAST,
+        extension_reason="多いため",
+        lock=case.lock,
+        extension_days=30,
+        sends_later=False,
+        on=LAST,
+        actor=SYSTEM,
+    )
     assert told(-1, -22, -23, -31) == [0, 0, 1, 1]
 
 
@@ -63,7 +72,7 @@ def test_the_part_of_a_mass_of_documents_has_an_end_of_its_own():
     case = received()
     person(Role.OFFICE)
     rest = {"mass_notified_on": LAST, "rest_by": date(2024, 12, 27), "mass_reason": "大量", "lock": case.lock}
-    notify_mass(case, **rest, on=LAST, actor=SYSTEM)
+    notify_mass(case, sends_later=False, **rest, on=LAST, actor=SYSTEM)
     assert [remind_request_ends(date(2024, 7, day)) for day in (25, 26, 27)] == [0, 1, 0]
     assert remind_request_ends(date(2024, 12, 20)) == 1
 

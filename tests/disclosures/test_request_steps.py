@@ -83,14 +83,22 @@ def test_before_the_decision_the_steps_lead_in_turn_and_the_later_ones_say_nothi
     assert next_step(received(values={"intake": Intake.POST})) == "本人確認"
     case = received()
     assert next_step(case) == "所管課への照会"
-    row = ask_request_correction(case, text="年度", asked_on=ON, due_on=ON + 14 * DAY, **BY)
+    row = ask_request_correction(case, text="年度", asked_on=ON, due_on=ON + 14 * DAY, sends_later=False, **BY)
     assert (next_step(case), note(case, "決定")) == ("補正の求め", "")
     assert send(case, ON + DAY).paper_day == ON
     assert next_step(case) == "補正"
-    settle_request_correction(row, corrected_on=ON, **BY)
+    settle_request_correction(row, corrected_on=ON, wording="", **BY)
     (referral,) = asked(case)
     assert (next_step(case), note(case, "決定")) == (None, "")
-    extend_request(case, extended_on=ON, extension_reason="大量のため", lock=again(case).lock, **BY)
+    extend_request(
+        case,
+        extended_on=ON,
+        extension_reason="大量のため",
+        lock=again(case).lock,
+        extension_days=30,
+        sends_later=False,
+        **BY,
+    )
     assert (next_step(case), send(case).kind) == ("期限の延長の通知", LetterKind.EXTENSION)
     answered(referral)
     assert next_step(case) == "決定"
@@ -135,7 +143,15 @@ def test_two_holders_each_notify_and_an_objection_holds_the_execution_back():
 def test_the_dashboard_names_the_holder_whose_letter_is_next():
     case, board = received(), DepartmentFactory(kind="organ", name="教育委員会", parent=None)
     asked(case, DepartmentFactory(name="収納課"), DepartmentFactory(name="指導課", parent=board))
-    extend_request(case, extended_on=ON, extension_reason="大量のため", lock=again(case).lock, **BY)
+    extend_request(
+        case,
+        extended_on=ON,
+        extension_reason="大量のため",
+        lock=again(case).lock,
+        extension_days=30,
+        sends_later=False,
+        **BY,
+    )
     for title in ("期限の延長の通知（練馬区長）", "期限の延長の通知（練馬区教育委員会）"):
         assert next_step(case) == title
         send(case)
@@ -145,7 +161,7 @@ def test_the_dashboard_names_the_holder_whose_letter_is_next():
 def test_a_request_dismissed_for_want_of_a_correction_can_be_closed():
     case = received()
     asked(case)
-    ask_request_correction(case, text="年度", asked_on=ON, due_on=None, **BY)
+    ask_request_correction(case, text="年度", asked_on=ON, due_on=None, sends_later=False, **BY)
     notified(case, kind=OutcomeKind.DISMISSED, reason="補正がないため")
     assert next_step(case) == "終了"
     assert close_request(case, retention_years=1, **BY).closed_on == LATER

@@ -144,7 +144,19 @@ def test_a_posted_decision_is_not_erased_but_revoked_by_a_notice(first, office):
         (partial(abandon_revision, first, reason="誤り", **BY), "通知済み"),
         (partial(close_request, case, retention_years=5, **BY), "見直しが完了していません"),
         (partial(steps.executed, first, on=LATE), "職権取消し"),
-        (partial(extend_request, case, extended_on=ON, extension_reason="確認", lock=case.lock, **BY), "期限はなく"),
+        (
+            partial(
+                extend_request,
+                case,
+                extended_on=ON,
+                extension_reason="確認",
+                extension_days=30,
+                sends_later=False,
+                lock=case.lock,
+                **BY,
+            ),
+            "期限はなく",
+        ),
     ):
         with refused(DomainError, why):
             step()
@@ -155,14 +167,13 @@ def test_a_posted_decision_is_not_erased_but_revoked_by_a_notice(first, office):
     assert (counted(), "期限後の決定" in whole_page(office, case)) == (before, False)
 
 
-def test_the_page_asks_whether_a_typed_notice_is_false_but_not_of_a_released_post(office):
-    one, other = steps.notified(), steps.notified()
+def test_the_page_asks_whether_a_typed_notice_is_false(office):
+    one = steps.notified()
     assert 'name="is_false_entry"' in office.get(url("remove_outcome", one)).text
-    typed = {"reason": "誤り", "is_asked": "True"}
+    typed = {"reason": "誤り"}
     assert "通知した決定は、取り消せません" in office.post(url("remove_outcome", one), typed).text
     assert office.post(url("remove_outcome", one), typed | {"is_false_entry": "on"}).status_code == 303
-    assert office.post(url("remove_outcome", other), {"reason": "誤り"}).status_code == 303
-    assert [fresh(row).is_removed for row in (one, other)] == [True, True]
+    assert fresh(one).is_removed
 
 
 def test_the_page_asks_also_where_the_posted_letter_was_cancelled(first, office):
@@ -250,7 +261,9 @@ def test_only_a_notified_decision_in_force_is_revised_and_one_at_a_time(first):
 
 def test_a_part_under_the_special_term_is_changed_while_the_rest_keeps_its_deadline(office):
     case, rest_by = steps.documented(received(), Found(TITLE), Found("録音")), RECEIVED_ON + timedelta(days=120)
-    notify_mass(case, mass_notified_on=ON, rest_by=rest_by, mass_reason="大量のため", lock=case.lock, **BY)
+    notify_mass(
+        case, mass_notified_on=ON, rest_by=rest_by, mass_reason="大量のため", lock=case.lock, sends_later=False, **BY
+    )
     document = case.documents.first()
     part = steps.notified(case, kind=REFUSED, documents=[document], reason="理由")
     with refused(DomainError, "残りの部分"):
@@ -268,7 +281,9 @@ def test_a_part_under_the_special_term_is_changed_while_the_rest_keeps_its_deadl
 def test_who_objected_is_told_again_and_has_two_weeks_from_the_further_decision(first):
     case = revised(first)
     given = {"name": "見本　次郎", "address": "", "asked_on": LATE, "due_on": LATE}
-    third = third_parties.ask_third_party(case, document=case.documents.standing().get(), **given, **BY)
+    third = third_parties.ask_third_party(
+        case, document=case.documents.standing().get(), sends_later=False, **given, **BY
+    )
     third_parties.answer_third_party(third, answered_on=LATE, opposes=True, opinion="", **BY)
     second = further(case, PARTIAL)
     with refused(NotExecutable, "通知していません"):

@@ -112,7 +112,7 @@ def test_reworded_layouts_give_the_same_amounts_days_and_tasks():
     office, officer = signed_in(Role.OFFICE), person(Role.OFFICE)
     with rolled_back():
         usual, tasks = results(office, officer)
-    offered = [date(2024, 6, 18), date(2024, 9, 30)]
+    offered = [date(2024, 6, 24), date(2024, 10, 7)]
     assert usual == [(230, offered, date(2024, 7, 18)), (120, offered, offered[1]), True, date(2024, 7, 11)]
     assert tasks
     reword_every_layout()

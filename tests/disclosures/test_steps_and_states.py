@@ -12,7 +12,7 @@ from disclosures.decisions.services import deciding, documents, referring
 from disclosures.decisions.services.documents import Found
 from disclosures.execution.recipients import Recipient
 from disclosures.execution.services import executing, recipients, third_parties
-from disclosures.models import OutcomeKind, RequestStatus, Ruling
+from disclosures.models import OutcomeKind, RequestStatus
 from history.errors import DomainError
 from history.writing import SYSTEM
 from organization.rules import NotPermitted
@@ -55,7 +55,7 @@ STEPS = {
     "remove execution": (RUNNING, lambda c: remove_row(c.execution, action="remove_execution", **REMOVED)),
     "appeal": (AFTERWARDS, lambda c: appeals.file_appeal(c.refused, filed_on=ON, claim="もう一つ", **BY)),
     "consult": (AFTERWARDS, lambda c: appeals.consult_appeal(c.appeal, consulted_on=ON, number="1", **BY)),
-    "rule": (AFTERWARDS, lambda c: appeals.rule_appeal(c.appeal, ruled_on=ON, ruling=Ruling.WITHDRAWN, **BY)),
+    "rule": (AFTERWARDS, lambda c: appeals.withdraw_appeal(c.appeal, ruled_on=ON, **BY)),
     "report": (AFTERWARDS, lambda c: appeals.report_appeal(c.appeal, reported_on=ON, **BY)),
     "recipients": (
         AFTERWARDS, lambda c: recipients.list_recipients(c.case, recipients=[Recipient("東京都")], actor=SYSTEM)

@@ -118,7 +118,16 @@ def test_a_wrong_call_is_told_in_words():
 def test_a_policy_that_is_put_right_moves_the_ends_of_its_requests_and_breaks_none():
     row, admin = terms(), signed_in(Role.ADMIN)
     case, day = received(), date(2024, 6, 21)
-    extend_request(case, extended_on=day, extension_reason="多いため", lock=case.lock, on=day, actor=SYSTEM)
+    extend_request(
+        case,
+        extended_on=day,
+        extension_reason="多いため",
+        lock=case.lock,
+        extension_days=30,
+        sends_later=False,
+        on=day,
+        actor=SYSTEM,
+    )
     address = reverse("admin:disclosures_termpolicy_change", args=[row.pk])
     shown = admin.get(address).context["adminform"].form.initial
     typed = {name: "" if value is None else value for name, value in shown.items()}

@@ -46,10 +46,12 @@ _rows, case = shared(_case)
 
 def test_the_mended_wording_is_what_is_asked_for_and_the_first_stays_on_record(case):
     office, asked_on = signed_in(Role.OFFICE), RECEIVED_ON + DAY
-    row = corrections.ask_request_correction(case, text="記録の特定", asked_on=asked_on, due_on=None, **BY)
+    row = corrections.ask_request_correction(
+        case, text="記録の特定", asked_on=asked_on, due_on=None, sends_later=False, **BY
+    )
     url = reverse("settle_request_correction", args=[case.pk, row.pk])
-    for typed in ({"wording": MENDED}, {}):  # a released POST leaves it
-        assert office.post(url, {"corrected_on": asked_on + 6 * DAY} | typed).status_code == 303
+    assert office.post(url, {"corrected_on": asked_on + 6 * DAY, "wording": MENDED}).status_code == 303
+    assert office.get(url).context["form"]["wording"].value() == MENDED
     case = again(case)
     assert (case.due_on, case.opened("subject")) == (RECEIVED_ON + 36 * DAY, EVERYTHING)
     assert all(words in whole_page(office, case) for words in (EVERYTHING, MENDED))

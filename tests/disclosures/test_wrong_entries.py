@@ -131,7 +131,9 @@ def test_a_strike_out_takes_originals_marks_saved_lists_and_unsent_forms(office)
 
 def test_an_act_whose_letter_has_not_left_does_not_keep_a_second_entry(office):
     case = received()
-    extend_request(case, extended_on=ON, extension_reason="確認のため", lock=case.lock, sends_later=True, **BY)
+    extend_request(
+        case, extended_on=ON, extension_reason="確認のため", lock=case.lock, sends_later=True, extension_days=30, **BY
+    )
     ask_request_correction(case, text="年度の記載", asked_on=ON, due_on=None, sends_later=True, **BY)
     third = {"document": None, "name": "見本　次郎", "address": "", "due_on": date(2030, 1, 1)}
     ask_third_party(case, **third, asked_on=ON, sends_later=True, **BY)
@@ -145,7 +147,7 @@ def test_a_request_stays_once_something_has_left_for_it(office):
     for words, act in {
         "処理の結果1件": lambda: notified(case),
         "第三者への意見照会1件": lambda: heard(case),
-        "期限の延長": lambda: extend_request(case, **extension, **BY),
+        "期限の延長": lambda: extend_request(case, extension_days=30, sends_later=False, **extension, **BY),
         "終了": lambda: closed(notified(case, kind=OutcomeKind.ABSENT, reason="理由").case),
     }.items():
         with rolled_back(words):

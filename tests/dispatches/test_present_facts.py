@@ -13,6 +13,7 @@ from django.utils import timezone
 from common.wareki import format_date
 from disclosures.cases.services.closing import close_request
 from disclosures.cases.steps import steps_of
+from disclosures.deadlines.office_days import OfficeDays
 from disclosures.deadlines.services.extending import extend_request
 from disclosures.decisions.services.deciding import notify_outcome, withdraw_request
 from disclosures.letters.cautions import warnings_of
@@ -138,10 +139,12 @@ def test_the_approver_is_notified_once_whatever_ends_the_approval(desk):
 def test_a_rewritten_section_keeps_its_words_and_takes_the_new_fact(desk):
     given = {"extended_on": desk.letter.paper_day, "extension_reason": "確認のため。", "on": TODAY, "actor": SYSTEM}
     case = asked()
-    case = extend_request(case, extension_days=10, lock=case.lock, **given)
+    case = extend_request(case, extension_days=10, lock=case.lock, sends_later=False, **given)
     letter = drafted(case, LetterKind.EXTENSION)
     letter = edited(letter, reason=f"{text(letter, 'reason')}ご了承ください。")
-    extend_request(case, extension_days=10, lock=case.lock, **given | {"extension_reason": "大量のため。"})
+    extend_request(
+        case, extension_days=10, lock=case.lock, sends_later=False, **given | {"extension_reason": "大量のため。"}
+    )
     assert text(redraft_letter(letter, actor=SYSTEM), "reason") == "大量のため。ご了承ください。"
     edited(letter := case.letters.get(status="draft"), reason="担当者が不在であったことによる。")
     with refused(Incomplete, "理由"):
@@ -300,7 +303,9 @@ def test_a_letter_is_dated_at_its_issue_and_its_periods_follow_without_a_second_
         letter = issue(letter, on=day)
     dispatch = dispatch_of(letter)
     assert {letter.paper_day, letter.issued_on, dispatch.paper_day, dispatch.issued_on, dispatch.sent_on} == {day}
-    assert text(letter, "execution") == offer.format(format_date(day), format_date(first + 9 * DAY))
+    assert text(letter, "execution") == offer.format(
+        format_date(day), format_date(OfficeDays().open_day(day + 9 * DAY))
+    )
     printed = fold(text_of(browser(desk.clerk).get(url("print_letter", letter)).getvalue()))
     assert fold(f"{apply_by(letter.case, day)}までに") in printed
     assert fold(format_date(first)) not in printed

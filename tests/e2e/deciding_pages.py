@@ -112,7 +112,7 @@ def _awaiting_money():
     application = record_application(
         outcome, method="sending", applied_on=ON, postage=110, copy_cost=30, on=ON, actor=SYSTEM
     )
-    payment = record_payment(outcome, amount=30, paid_on=ON, on=ON, actor=SYSTEM)
+    payment = record_payment(outcome, amount=30, paid_on=ON, seen=0, on=ON, actor=SYSTEM)
     rows = {
         "record_application": outcome,
         "record_payment": outcome,

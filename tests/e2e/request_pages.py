@@ -22,7 +22,14 @@ def requests():
     correction = asked(running, asked_on=today, on=today)
     note = add_case_note(running, kind="call", happened_on=today, text="見本の記録", on=today, actor=SYSTEM)
     extend_request(
-        extended, extended_on=today, extension_reason="対象文書が多いため", lock=extended.lock, on=today, actor=SYSTEM
+        extended,
+        extended_on=today,
+        extension_reason="対象文書が多いため",
+        lock=extended.lock,
+        extension_days=30,
+        sends_later=False,
+        on=today,
+        actor=SYSTEM,
     )
     kept, erased = closed(), erase_request(closed(), on=date(2030, 4, 1), actor=SYSTEM)
     deceased = record_death(received(today), death_known_on=today, on=today, actor=SYSTEM)

@@ -151,6 +151,8 @@ def test_a_returned_full_disclosure_becomes_a_partial_one_with_nothing_typed_twi
     office.locator("#found").get_by_role("textbox", name="理由").fill("相談に同席した親族の氏名です。")
     office.keyboard.press("Tab")
     expect(office.locator("#paper")).to_contain_text(WITHHELD)
+    expect(office.locator(".htmx-request")).to_have_count(0)
+    request.confirm_titles(office)
     request.press(office, "決裁依頼")
     head.goto(case.get_absolute_url())
     request.press(head, "決裁")

@@ -113,6 +113,14 @@ def choose_result(page, result="全部開示"):
 
 def adopt_partial_disclosure(page):
     choose_result(page, "部分開示")
+    confirm_titles(page)
+
+
+def confirm_titles(page):
+    boxes = page.locator("[name=checked_titles]")
+    expect(boxes.first).to_be_visible()
+    for box in boxes.all():
+        box.check()
 
 
 def decide_and_notify(page):

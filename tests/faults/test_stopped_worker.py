@@ -49,7 +49,7 @@ def copy_job(settings, tmp_path):
         pdf.save(original)
     folder = PrivateFolder.create(office)
     folder.write("original", original.getvalue())
-    return flatten_copy(folder, colour=True, actor=office), original.getvalue()
+    return flatten_copy(folder, colour=True, mono=False, actor=office), original.getvalue()
 
 
 @contextmanager

@@ -124,7 +124,9 @@ def test_an_enacted_ordinance_waits_to_be_filed_with_the_commission_but_a_rule_d
 
 def test_a_correction_that_the_requester_lets_pass_is_overdue_for_the_office():
     office, due_on = person(Role.OFFICE), RECEIVED_ON + timedelta(days=14)
-    ask_request_correction(received(), text="年度", asked_on=RECEIVED_ON, due_on=due_on, on=RECEIVED_ON, actor=SYSTEM)
+    ask_request_correction(
+        received(), text="年度", asked_on=RECEIVED_ON, due_on=due_on, sends_later=False, on=RECEIVED_ON, actor=SYSTEM
+    )
     assert tasks(office, "lapsed_corrections", due_on) == []
     (task,) = tasks(office, "lapsed_corrections", due_on + timedelta(days=1))
     assert task.countdown.days < 0

@@ -50,6 +50,6 @@ def test_a_slip_shows_its_fields(variant):
     outcome = notified()
     by = {"on": ON, "actor": SYSTEM}
     application = record_application(outcome, method="sending", applied_on=ON, postage=110, copy_cost=30, **by)
-    payment = record_payment(outcome, amount=140, paid_on=ON, **by)
+    payment = record_payment(outcome, amount=140, paid_on=ON, seen=0, **by)
     payment.store_as(SYSTEM, action="record_payment", sheets=3, colour_sheets=1, discs=1)
     markers.check(variant, {"outcome": outcome, "application": application, "payment": payment})

@@ -140,7 +140,7 @@ PRESETS = {
         "correct_record": "criterion grounds kinds providing_department",
         "correct_supervision": "check_# kind",
         "decide_publication": "publication",
-        "decide_request": "found-withheld.ground kind",
+        "decide_request": "checked_titles found-withheld.ground kind",
         "change_master": "at_once_heads by_decision publishes_small",
         "edit_master": "at_once_heads by_decision department is_active kind regime role user",
         "edit_visit_finding": "department",

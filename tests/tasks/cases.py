@@ -268,7 +268,9 @@ def won_after_the_closing(w):
 
 REQUESTS = [
     Case("disclosures.RequestsToDecide", requests.opened, "office"),
-    Case("disclosures.RequestsToDecide", requests.answered, "office", typed={"kind": "partial"}),
+    Case(
+        "disclosures.RequestsToDecide", requests.answered, "office", typed={"kind": "partial", "checked_titles": True}
+    ),
     Case("disclosures.RequestsToFinish", requests.paid, "office"),
     Case("disclosures.RequestsToFinish", requests.executed, "office"),
     Case("disclosures.AppealsUnderWay", ruled, "office", press=["通知日のみ登録"], typed={"ruling_told_on": str(DAY)}),

@@ -63,7 +63,9 @@ def enacted(w):
 @start(nothing)
 def correction_lapsed(w):
     day = DAY - timedelta(days=14)
-    ask_request_correction(received(day), text="年度", asked_on=day, due_on=day + timedelta(7), on=DAY, actor=SYSTEM)
+    ask_request_correction(
+        received(day), text="年度", asked_on=day, due_on=day + timedelta(7), sends_later=False, on=DAY, actor=SYSTEM
+    )
 
 
 @start(nothing)

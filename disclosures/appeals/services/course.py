@@ -200,7 +200,7 @@ def rule_appeal(
     Raises OutOfTurn, WrongDay, ValidationError.
     """
     if ruling == Ruling.WITHDRAWN:
-        return withdraw_appeal(appeal, ruled_on=ruled_on or on, on=on, actor=actor, reason=reason)
+        raise ValidationError({"ruling": "取下げは、裁決ではありません。審査請求の取下げとして登録してください。"})
     row = running(appeal, actor, "rule_appeal")
     if row.reported_on is None and (why := why_consultation_is_needed(row, ruling, grants_all=grants_all)):
         raise OutOfTurn(f"審査会の答申が未登録です。{why}")

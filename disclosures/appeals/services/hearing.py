@@ -7,7 +7,7 @@ from django.core.exceptions import ValidationError
 from django.db import transaction
 
 from common.wareki import format_date
-from disclosures.appeals.decisions import Part, notice_of
+from disclosures.appeals.decisions import Part, documents_of, notice_of
 from disclosures.appeals.effect import deemed_served_on
 from disclosures.appeals.events import BY_THE_BOARD, EVENT_WORDS
 from disclosures.appeals.proceedings import last_of
@@ -33,6 +33,7 @@ from disclosures.appeals.stays import (
 )
 from disclosures.cases.services.entries import enter, remove_row, write
 from disclosures.cases.services.rows import locked_row, require_day
+from disclosures.decisions import titles
 from disclosures.decisions.outcomes import REASONED
 from disclosures.models import Appeal, AppealEvent, EventKind, OutcomeKind
 from history.writing import Actor
@@ -226,6 +227,7 @@ def redecide_appeal(
     withheld: Sequence[Part] = (),
     reason: str = "",
     notified_on: date | None = None,
+    checked_titles: Sequence[str] = (),
 ) -> Appeal:
     """裁決に基づく決定, or its correction; `notified_on`: of a notice that was made elsewhere.
 
@@ -249,6 +251,9 @@ def redecide_appeal(
         _check_days(appeal, decided_on, notified_on, on)
     elif notified_on:
         raise ValidationError({"decided_on": "通知書を別に作成したときは、決定した日も入力してください。"})
+    was_silent = appeal.outcome is not None and appeal.outcome.kind == OutcomeKind.EXISTENCE_REFUSED
+    if titles.needs_check(kind, hides_titles=was_silent):
+        titles.require_checked(titles.untold_after(appeal, documents_of(appeal)), checked_titles)
     store_parts(appeal, kind, withheld, actor, action)
     values = {"new_kind": kind, "new_decided_on": decided_on, "new_notified_on": notified_on}
     write(appeal, actor, action, values, {"new_reason": reason})

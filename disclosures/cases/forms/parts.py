@@ -52,10 +52,9 @@ class RemovalForm(CaseForm):
 
 
 class RemoveActForm(RemovalForm):
-    """Of an act that counts as notified it asks whether that is a mistake. A released POST lacks `is_asked`."""
+    """Ask whether an act that counts as notified is a mistake."""
 
     is_false_entry = forms.BooleanField(label="この手続は、誤って登録または通知したものである", required=False)
-    is_asked = forms.BooleanField(widget=forms.HiddenInput, required=False, initial=True)
     field_order = ("is_false_entry",)
     optional_notes = {"is_false_entry": "通知済みのため、取り消すときは必須"}
     refusal = "通知済みの手続は、誤りのときのみ取り消せます。相手方には、取消しは通知されません。"
@@ -65,10 +64,10 @@ class RemoveActForm(RemovalForm):
         if is_unsent:
             del self.fields["is_false_entry"]
 
-    def clean_is_asked(self) -> None:
-        """The checkbox comes first, so it is cleaned by now."""
-        if self.cleaned_data["is_asked"] and self.cleaned_data.get("is_false_entry") is False:
-            self.add_error("is_false_entry", self.refusal)
+    def clean_is_false_entry(self) -> bool:
+        if not self.cleaned_data["is_false_entry"]:
+            raise forms.ValidationError(self.refusal)
+        return True
 
     def arguments(self) -> dict[str, Any]:
         """The service's arguments."""

@@ -198,7 +198,7 @@ class EditRequestForm(RequestForm):
 
     opens_all = True
 
-    kind = forms.ChoiceField(label="請求の種類", required=False, choices=lambda: _kinds(timezone.localdate()))
+    kind = forms.ChoiceField(label="請求の種類", choices=lambda: _kinds(timezone.localdate()))
     lock = forms.IntegerField(widget=forms.HiddenInput)
     field_order = ("received_on", "intake", "kind")
 
@@ -242,10 +242,10 @@ class RequestDayForm(ReasonForm):
 
 
 def _hide_unused_kinds(form: forms.BaseForm) -> None:
-    """Only from the list, and not from a request that has one: a program that sends one is still understood."""
+    """The kinds of earlier days are offered only where they are switched on, or the request has one."""
     *present, (_, earlier) = _kinds(timezone.localdate())
     if not any(is_on(f"kind={kind}") or kind == form.initial.get("kind") for kind, _ in earlier):
-        form.fields["kind"].widget.choices = present
+        form.fields["kind"].choices = present
 
 
 def _kinds(today: Any) -> list[Any]:

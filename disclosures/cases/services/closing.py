@@ -155,8 +155,7 @@ def owed_after_ruling(case: DisclosureRequest) -> list[AwaitedExecution]:
 @transaction.atomic
 def reopen_request(case: DisclosureRequest, *, reason: str, actor: Actor) -> DisclosureRequest:
     """終了の取消し: back to what it was, and what was given up is owed again. Raises ReasonRequired, AlreadyErased."""
-    # A program may still reopen a request that its appeal has reopened.
-    case = locked(case, actor, _RESUMING if _closed_before(case, _RESUMING) else "reopen_request")
+    case = locked(case, actor, "reopen_request")
     _reopen(case, actor, "reopen_request", reason)
     for row in case.handovers.standing().filter(execution=None):
         take_back(row, actor, "reopen_request", reason)

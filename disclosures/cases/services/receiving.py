@@ -109,9 +109,9 @@ def edit_request(
     lock: int,
     on: date,
     actor: Actor,
+    kind: str,
+    information: str,
     is_late_checked: bool = False,
-    information: str | None = None,
-    kind: str = "",
 ) -> DisclosureRequest:
     """受付票の編集; `person` and `proofs` None: as they are. Raises as `receive_request`, and StaleEdit, WrongTerm."""
     case = locked(case, actor, "edit_request")
@@ -120,7 +120,7 @@ def edit_request(
     for name in EDITABLE:
         if name in values:
             setattr(case, name, values[name])
-    if kind not in ("", case.kind):
+    if kind != case.kind:
         _require_untouched(case, "kind", "請求の種類を変更できません")
         drop_draft(case, actor, "edit_request")
         case.kind = kind
@@ -130,9 +130,7 @@ def edit_request(
             words = f"開示等請求（{case.number}）は、{case.get_kind_display()}に訂正されました。"
             tell_department(referral, words, on, actor)
     _check_facts(case, on, is_late_checked=is_late_checked)
-    case.seal(subject=subject)
-    if information is not None:
-        case.seal(information=information)
+    case.seal(subject=subject, information=information)
     recount(case)
     case.full_clean()
     if person is not None:  # first, so that the request's texts are checked for the new name

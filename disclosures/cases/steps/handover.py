@@ -16,6 +16,7 @@ from disclosures.execution.plans import REVIEW_AFTER, Plan, Stage
 from disclosures.execution.services.executing import CONTESTED, earliest, why_not_executable
 from disclosures.kinds import RequestKind
 from disclosures.models import AT_THE_COUNTER, Appeal, Execution, Method, PaymentKind
+from disclosures.redaction.handover import why_unchecked
 from disclosures.requesters.moves import has_moved_since
 from web.steps import Button, Link, Step
 
@@ -110,6 +111,10 @@ def _step(progress: Progress, title: str, plan: Plan) -> Step:
     step = Step(title, code=StepCode.EXECUTE)
     if why := why_not_executable(plan.outcome, progress.today):
         return replace(step, note=why, wait=_objection_wait(progress, plan))
+    if why := why_unchecked(plan.outcome):
+        links = progress.links("方法や日の申出があった", "record_application", plan.outcome.pk)
+        links += progress.links("費用が届いた", "record_payment", plan.outcome.pk)
+        return replace(step, note=why, links=links)
     is_appealed = any(appeal.ruled_on is None for appeal in progress.appeals)  # which leads, and bars the closing
     if is_contested(plan.outcome):
         step = replace(step, optional=True, note=CONTESTED)

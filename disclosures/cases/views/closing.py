@@ -24,7 +24,7 @@ Entry = Outcome | Execution | Payment
 
 
 class ClosingMixin(RequestFormView):
-    """A step that leaves nothing to do closes the request too. A released POST has no retention period for it."""
+    """A step that leaves nothing to do closes the request too."""
 
     closing_words = ""
 
@@ -56,7 +56,7 @@ class CloseRequestView(RequestFormView):
     template_name = "disclosures/close_request.html"
 
     def get_form(self, form_class: object = None) -> CloseForm:
-        """With the reason for the documents that are left. A POST without that field is for the service to judge."""
+        """With the reason for the documents that are left."""
         form: CloseForm = super().get_form()
         related_rows.prefetch([self.object])
         if left := documents_left(self.object):
@@ -66,7 +66,6 @@ class CloseRequestView(RequestFormView):
             form.fields["undelivered_reason"] = text_box(
                 f"{'、'.join(one.name for one in left)}を交付しない理由",
                 2,
-                required=not form.is_bound or "undelivered_reason" in form.data,
                 initial=f"申出の期限（{format_date(max(lapsed))}）を経過したため" if is_lapsed else "",
                 help_text="例：請求者から不要との申出があったため。暗号化して保存します。",
             )

@@ -9,15 +9,13 @@ from disclosures.models import DisclosureRequest
 from web.forms import CaseForm, LockedForm, day_box, text_box
 
 
-def sending_field(*, required: bool = False) -> forms.TypedChoiceField:
-    """Whether an act's notice has left. A released POST lacks the field, and its day counts."""
+def sending_field() -> forms.TypedChoiceField:
+    """Whether an act's notice has left."""
     return forms.TypedChoiceField(
         label="通知書",
         choices=[(True, "これから送付する（送付した日から算入します）"), (False, "下記の日に送付済み")],
         coerce=lambda text: text == "True",
-        empty_value=None,
         initial=True,
-        required=required,
         widget=forms.RadioSelect,
         help_text="これから送付するときは、下記の日を本日のままにします。送付を登録すると、送付日に変わります。",
     )
@@ -26,7 +24,7 @@ def sending_field(*, required: bool = False) -> forms.TypedChoiceField:
 class RescheduleForm(CaseForm):
     """期限・送付日の登録 of an unsent 補正 or 意見照会."""
 
-    sends_later = sending_field(required=True)
+    sends_later = sending_field()
     asked_on = day_box("通知の日")
     due_on = day_box("期限", help_text="送付する日から、相当の期間を定めます。")
 
@@ -43,8 +41,6 @@ class RenewCorrectionForm(RescheduleForm):
 
 class AskCorrectionForm(CaseForm):
     """補正を求める."""
-
-    needed = frozenset({"sends_later"})
 
     sends_later = sending_field()
     asked_on = day_box("補正を求めた日", help_text="この日から補正された日までの日数は、決定の期間に算入しません。")
@@ -66,15 +62,9 @@ class SettleCorrectionForm(CaseForm):
     )
     optional_notes = {"wording": "請求の内容が補正されたとき"}
 
-    def clean_wording(self) -> str | None:
-        """A released POST lacks the field, and leaves the wording as it is."""
-        return self.cleaned_data["wording"] if "wording" in self.data else None
-
 
 class _TermForm(LockedForm):
     """A form about columns of the request itself."""
-
-    needed = frozenset({"sends_later", "extension_days"})
 
     sends_later = sending_field()
 
@@ -91,24 +81,16 @@ class ExtendForm(_TermForm):
     extended_on = day_box("延長を通知した日", help_text="期限までに通知します。")
     extension_days = forms.IntegerField(
         label="延長する日数",
-        required=False,
         widget=forms.TextInput(attrs={"class": "num-in", "inputmode": "numeric"}),
         help_text="期限の方針の日数を上限に、この請求に必要な日数にします。",
     )
     extension_reason = text_box("延長の理由", help_text="氏名は入力しないでください。")
 
-    def clean_extension_days(self) -> int | None:
-        """The page must say it; a program that does not know the field extends by the policy's days."""
-        days: int | None = self.cleaned_data["extension_days"]
-        if days is None and "extension_days" in self.data:
-            raise forms.ValidationError("延長する日数を入力してください。")
-        return days
-
 
 class ExtendAgainForm(LockedForm):
     """決定の期限の再延長."""
 
-    sends_later = sending_field(required=True)
+    sends_later = sending_field()
     extended_on = day_box("再延長を通知した日", help_text="延長後の期限までに通知します。")
     days = forms.IntegerField(
         label="さらに延長する日数",

@@ -22,7 +22,7 @@ def ask_request_correction(
     due_on: date | None,
     on: date,
     actor: Actor,
-    sends_later: bool | None = None,
+    sends_later: bool,
 ) -> RequestCorrection:
     """補正の求め: the clock stands still from `asked_on`, or with `sends_later` once its letter has left; `on`: today.
 
@@ -48,7 +48,7 @@ def ask_request_correction(
 
 @transaction.atomic
 def settle_request_correction(
-    row: RequestCorrection, *, corrected_on: date, on: date, actor: Actor, wording: str | None = None
+    row: RequestCorrection, *, corrected_on: date, on: date, actor: Actor, wording: str
 ) -> RequestCorrection:
     """補正の完了: the clock runs again; a second time mends it. `wording`: what is asked for now, where that changed.
 
@@ -56,8 +56,7 @@ def settle_request_correction(
     """
     row = locked_row(row, actor, "settle_request_correction")
     require_day(row.case, "補正された日", corrected_on, on)
-    if wording is not None:
-        row.seal(wording=wording)
+    row.seal(wording=wording)
     row.store_as(actor, action="settle_request_correction", corrected_on=corrected_on)
     save_recounted(row.case, actor, "settle_request_correction")
     return row

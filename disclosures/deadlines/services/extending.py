@@ -31,22 +31,20 @@ def extend_request(
     lock: int,
     on: date,
     actor: Actor,
-    extension_days: int | None = None,
-    sends_later: bool | None = None,
+    extension_days: int,
+    sends_later: bool,
 ) -> DisclosureRequest:
     """決定の期限の延長: told on `extended_on` or, with `sends_later`, by a letter; a second time mends it.
 
-    Without `extension_days` those entered before hold, else all that the policy allows. Raises StaleEdit, WrongDay,
-    NoExtension, WrongExtensionDays, NoticeTooLate.
+    Raises StaleEdit, WrongDay, NoExtension, WrongExtensionDays, NoticeTooLate.
     """
     case = locked(case, actor, "extend_request")
     case.check_lock(lock)
     require_day(case, "延長を通知した日", extended_on, on)
-    is_new_end = extension_days not in (None, case.extension_days)
+    is_new_end = extension_days != case.extension_days
     enter_term(case, LetterKind.EXTENSION, extended_on, sends_later, is_new_end=is_new_end)
     case.extension_reason = extension_reason
-    if extension_days is not None:
-        case.extension_days = extension_days
+    case.extension_days = extension_days
     return _saved(case, actor, "extend_request")
 
 
@@ -91,7 +89,7 @@ def notify_mass(
     lock: int,
     on: date,
     actor: Actor,
-    sends_later: bool | None = None,
+    sends_later: bool,
 ) -> DisclosureRequest:
     """期限の特例の通知: a part within its days, the rest by `rest_by`. Raises as `extend_request`."""
     case = locked(case, actor, "notify_mass")

@@ -105,12 +105,12 @@ def _may_replace_period(row: RequestCorrection, due_on: date) -> bool:
     return due_on == row.due_on or not is_told
 
 
-def enter_term(case: DisclosureRequest, kind: str, day: date, sends_later: bool | None, *, is_new_end: bool) -> None:
+def enter_term(case: DisclosureRequest, kind: str, day: date, sends_later: bool, *, is_new_end: bool) -> None:
     """Put the day of an extension or a notice of 84条 into the locked request, unsaved. Raises DomainError."""
     has_left, since = left_on(case, TERMS[kind]) is not None, case.term_entered_on or day
     setattr(case, TERMS[kind], day)
     case.is_notice_unsent = sends_later
-    if sends_later or (sends_later is False and is_new_end and case.term_entered_on):
+    if sends_later or (is_new_end and case.term_entered_on):
         since = min(since, day) if sends_later else since
         if has_left and case.letters.sent().filter(kind=kind, paper_day__gte=since).exists():
             raise DomainError(_ALREADY_TOLD[kind])

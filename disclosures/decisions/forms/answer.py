@@ -12,7 +12,6 @@ from django.forms.boundfield import BoundField
 from django.http import QueryDict
 from django.utils import timezone
 
-from common.explicit_answers import ask
 from common.follow_ups import AskingRadios, AskingSelect, keep_in_view_once_typed
 from common.municipality import localize, localize_lazy
 from common.regime import Regime
@@ -32,7 +31,6 @@ from files.services import plain_name
 from printing.prose.filling import TO_FILL
 from web.forms import CaseForm, text_box
 
-MARKER = "is_held-asked"  # a program that was written for the two grids does not send it
 DRAFT_BUTTON = "draft"
 _SPARE_ROWS = 4  # that 「…を追加」 can give without a script; 一時保存 offers more
 _DOCUMENT_FIELD = re.compile(r"document-([1-9][0-9]{0,2})-(?:part-([1-9][0-9]{0,2})-)?[a-z_]+")
@@ -113,7 +111,8 @@ class AnswerForm(CaseForm):
         self.optional_notes = {}
         held = _question("請求された情報を保有していますか", {"yes": "保有している", "no": "保有していない"})
         cast(AskingRadios, held.widget).asks = {"yes": "1", "no": "2"}
-        self.fields["is_held"] = ask(held, required=not self.is_draft)
+        held.required = not self.is_draft
+        self.fields["is_held"] = held
         self.part_numbers = self._row_numbers()
         for number, parts in self.part_numbers.items():
             self._add_document(number, parts)

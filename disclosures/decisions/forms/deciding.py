@@ -7,13 +7,13 @@ from typing import Any
 
 from django import forms
 
-from common.explicit_answers import ask, was_asked
 from common.follow_ups import AskingRadios, AskingSelect
 from common.regime import Regime
 from common.wareki import format_date
 from disclosures.cases import related_rows
 from disclosures.cases.forms.parts import RemoveActForm, phrases_of
 from disclosures.cases.special_rules import is_barred
+from disclosures.decisions.forms.titles import CheckedTitlesField
 from disclosures.decisions.outcomes import REASONED, SHOWING, WITHHOLDING, outcomes_of, under_revision
 from disclosures.decisions.services.deciding import Particulars, Scope
 from disclosures.decisions.services.documents import PARTIAL_NEEDS_PARTS, grounds_of, parts_of, undecided_rows
@@ -73,14 +73,12 @@ class DecideRequestForm(ScopeForm, ConditionalForm):
     absent_reason = text_box(
         "保有していない理由", 2, required=False, help_text="部分開示または不開示の通知書に、不存在として記載されます。"
     )
-    names_titles = ask(
-        forms.BooleanField(
-            label="対象文書の件名と枚数を通知書に記載する",
-            required=False,
-            help_text="件名や枚数から不開示情報が分からないことを確認して、選択します。",
-        ),
+    names_titles = forms.BooleanField(
+        label="対象文書の件名と枚数を通知書に記載する",
         required=False,
+        help_text="件名や枚数から不開示情報が分からないことを確認して、選択します。",
     )
+    checked_titles = CheckedTitlesField()
     decided_on = day_box("決定した日")
     leaves_rest = forms.BooleanField(label="残りの部分は後日決定する", required=False)
     is_as_wished = forms.TypedChoiceField(
@@ -115,6 +113,7 @@ class DecideRequestForm(ScopeForm, ConditionalForm):
     GROUPS: tuple[tuple[str, str, tuple[str, ...]], ...] = (
         ("reason", "", ("phrase", "reason")),
         ("titles", "開示しない文書", ("names_titles",)),
+        ("checked", "", ("checked_titles",)),
         ("wishes", "開示の実施", ("is_as_wished",)),
         ("transfer", "移送", ("transferred_to", "conferred_on")),
     )
@@ -141,12 +140,15 @@ class DecideRequestForm(ScopeForm, ConditionalForm):
         self.reveal("kind", "reason", words.keys() - SHOWING)
         self.reveal("basis", "reason", SpecialBasis.values)  # it stands behind the group, so request.css shows that
         self.reveal("kind", "titles", [OutcomeKind.REFUSED])
+        self.reveal("kind", "checked", [OutcomeKind.PARTIAL, OutcomeKind.REFUSED])
         self.reveal("kind", "absent", WITHHOLDING)
         self.reveal("kind", "transfer", [OutcomeKind.TRANSFERRED])
         needing = "、".join(label for kind, label in words.items() if kind in REASONED)
         self.optional_notes = ScopeForm.optional_notes | {"reason": f"{needing}のときは必須"}
         self.optional_notes |= dict.fromkeys(("transferred_to", "conferred_on"), "移送書に記載")
         self.optional_notes |= dict.fromkeys(ABSENT_FIELDS, "該当するときは両方を入力")
+        self.optional_notes["checked_titles"] = "件名を記載するときは必須"
+        self.fields["checked_titles"].offer(self.documents.values())
         self.phrases = {str(phrase.pk): phrase for phrase in phrases_of(case)}
         worded_grounds = {phrase.ground_id for phrase in self.phrases.values()}
         for ground in (one for one in grounds_of(case) if one.pk not in worded_grounds):
@@ -172,7 +174,7 @@ class DecideRequestForm(ScopeForm, ConditionalForm):
         if OutcomeKind.TRANSFERRED not in words:
             del self.fields["transferred_to"], self.fields["conferred_on"]
         if case.kind != RequestKind.DISCLOSURE:
-            for name in (*ABSENT_FIELDS, "names_titles"):
+            for name in (*ABSENT_FIELDS, "names_titles", "checked_titles"):
                 del self.fields[name]
 
     def _fold_rare_kinds(self, kinds: Iterable[OutcomeKind]) -> None:
@@ -226,14 +228,14 @@ class DecideRequestForm(ScopeForm, ConditionalForm):
         if phrase:
             reasons = worded(phrase_for(self.case, phrase.text), given["reason"], phrase.ground.article)
         absent = {name: given.get(name, "") for name in ABSENT_FIELDS}
-        is_unticked = was_asked(self, "names_titles") and not given.get("names_titles")
+        checked = given.get("checked_titles", ())
         return {
             "kind": OutcomeKind(given["kind"]),
             "decided_on": given.get("decided_on"),
-            "scope": Scope(self.chosen, given["part"], given["leaves_rest"], **absent),
+            "scope": Scope(self.chosen, given["part"], given["leaves_rest"], checked_titles=checked, **absent),
             "reason": "\n".join(reasons),
             "particulars": Particulars(
-                hides_titles=given["kind"] == OutcomeKind.REFUSED and is_unticked,
+                hides_titles=given["kind"] == OutcomeKind.REFUSED and not given.get("names_titles"),
                 **{field.name: given[field.name] for field in fields(Particulars) if field.name in given},
             ),
         }

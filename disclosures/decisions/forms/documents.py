@@ -14,8 +14,8 @@ from disclosures.cases import related_rows
 from disclosures.decisions.forms.withholding import GroundChoices
 from disclosures.decisions.services.documents import Found, Held, parts_of
 from disclosures.kinds import RequestKind
-from disclosures.models import DisclosureRequest, Document, Referral
-from web.forms import CaseForm, text_box
+from disclosures.models import DisclosureRequest, Document
+from web.forms import CaseForm
 
 _MOST_PAGES = 99_999
 _DOCUMENTS = (Column("title", "文書の件名", needed=True), Column("pages", "枚数", is_short=True))
@@ -125,41 +125,6 @@ class EditDocumentsForm(DocumentsForm):
     def arguments(self) -> dict[str, Any]:
         """The service's arguments."""
         return {name: self.cleaned_data[name] for name in ("found", "lock")}
-
-
-class AnswerReferralForm(DocumentsForm):
-    """照会への回答 in the two grids of earlier releases, as a program still posts it."""
-
-    is_held = forms.TypedChoiceField(
-        label="保有の有無",
-        choices=[("yes", "保有している"), ("no", "保有していない")],
-        coerce=lambda value: value == "yes",
-        widget=forms.RadioSelect,
-    )
-    opinion = text_box(
-        "意見",
-        required=False,
-        help_text="請求に応じることの可否、廃棄などで保有していない部分、留意事項を入力します。通知書には記載されません。",
-    )
-    field_order = ("is_held", "documents", "withheld", "opinion")
-    optional_notes = DocumentsForm.optional_notes | {"documents": "保有しているときは必須"}
-
-    def __init__(self, *args: Any, **kwargs: Any) -> None:
-        super().__init__(*args, **kwargs)
-        self.order_fields(self.field_order)
-
-    @classmethod
-    def of(cls, referral: Referral) -> dict[str, Any]:
-        """What the boxes show: after a return what was typed before. 保有の有無 is asked anew."""
-        documents = list(referral.documents.standing())
-        for document in documents:
-            document.case = referral.case
-        return cls.rows_of(referral.case, documents) | {"opinion": referral.opened("opinion"), "lock": referral.lock}
-
-    def arguments(self) -> dict[str, Any]:
-        """The service's arguments."""
-        found = dict(enumerate(self.cleaned_data["found"], start=1))
-        return {name: self.cleaned_data[name] for name in ("is_held", "opinion", "lock")} | {"found": found}
 
 
 def _number(text: str, words: str, most: int) -> int:

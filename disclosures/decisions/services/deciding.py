@@ -20,6 +20,7 @@ from disclosures.cases.services.rows import locked, locked_row, require_day, set
 from disclosures.cases.special_rules import EXCHANGE_RECORD_NOTE, is_barred
 from disclosures.deadlines.notices import unsent_requests
 from disclosures.deadlines.services.deadlines import save_recounted
+from disclosures.decisions import titles
 from disclosures.decisions.outcomes import (
     ACCEPTING,
     REASONED,
@@ -86,6 +87,7 @@ class Scope:
 
     `leaves_rest`: more of the request is decided later (法第84条).
     `absent_part`: what of it is not held, beside the documents that are.
+    `checked_titles`: the `title_key` of each document whose title was confirmed to hold nothing that is withheld.
     """
 
     documents: Sequence[Document] = ()
@@ -93,6 +95,7 @@ class Scope:
     leaves_rest: bool = False
     absent_part: str = ""
     absent_reason: str = ""
+    checked_titles: Sequence[str] = ()
 
     @property
     def texts(self) -> dict[str, str]:
@@ -156,6 +159,8 @@ def decide_request(
     """
     case, given = locked(case, actor, "decide_request"), particulars or Particulars()
     documents = check_decision(case, kind, decided_on, scope, reason, given, on)
+    if titles.needs_check(kind, hides_titles=given.hides_titles):
+        titles.require_checked(documents, scope.checked_titles)
     drop_draft(case, actor, "decide_request")
     values = {"kind": kind, "decided_on": decided_on} | {one.name: getattr(given, one.name) for one in fields(given)}
     return record(Outcome(case=case), values, scope, documents, reason, on, actor, "decide_request")

@@ -1,5 +1,6 @@
 """決定案: until its 決裁 a decision is a draft, which ties no document and leaves its request open."""
 
+from collections.abc import Iterable
 from dataclasses import fields
 from datetime import date
 
@@ -8,9 +9,11 @@ from django.db import transaction
 
 from disclosures.cases import related_rows
 from disclosures.cases.services.rows import locked, locked_row
+from disclosures.decisions import titles
 from disclosures.decisions.outcomes import DECIDED_APART, draft_of, under_revision
 from disclosures.decisions.services import deciding
 from disclosures.decisions.services.deciding import Particulars, Scope
+from disclosures.decisions.services.documents import undecided_rows
 from disclosures.models import DisclosureRequest, Document, Letter, LetterStatus, Outcome, OutcomeKind, RequestStatus
 from dispatches.models import SUBMITTED, Status
 from dispatches.services import approvals
@@ -18,6 +21,7 @@ from history.errors import DomainError
 from history.writing import Actor
 
 _ACTION = "decide_request"
+_CHECKED = "checked_titles"  # in `draft_scope`; a draft of an earlier release lacks it
 
 
 def compose_decision(
@@ -37,7 +41,11 @@ def compose_decision(
     deciding.check_decision(case, kind, decided_on or on, scope, reason, particulars, on)
     draft = related_rows.copied(draft_of(case) or Outcome(is_draft=True, decided_on=on), case)
     draft.kind, draft.decided_on = kind, decided_on or draft.decided_on
-    draft.draft_scope = {"documents": [one.pk for one in scope.documents], "leaves_rest": scope.leaves_rest}
+    draft.draft_scope = {
+        "documents": [document.pk for document in scope.documents],
+        "leaves_rest": scope.leaves_rest,
+        _CHECKED: list(scope.checked_titles),
+    }
     for one in fields(particulars):
         setattr(draft, one.name, getattr(particulars, one.name))
     draft.seal(reason=reason, **scope.texts)
@@ -52,6 +60,7 @@ def draft_decision(case: DisclosureRequest, *, on: date, actor: Actor, **values:
     """Save the request's one draft; `values` as for `compose_decision`. Raises as `decide_request`."""
     case = locked(case, actor, _ACTION)
     draft = compose_decision(case, on=on, **values)  # type: ignore[arg-type]
+    _require_checked_titles(draft, filter(draft.covers, undecided_rows(case)))
     return draft.store_as(actor, action="draft_decision")
 
 
@@ -101,8 +110,11 @@ def reopen_decision(outcome: Outcome, *, actor: Actor) -> Outcome:
 def return_to_draft(outcome: Outcome, actor: Actor, reason: str) -> Outcome:
     """Of a locked request; its letter stays. Raises as `remove_outcome`."""
     is_of_some = outcome.case.status == RequestStatus.OPEN
-    chosen = list(outcome.documents.standing().values_list("pk", flat=True))
-    scope = {"documents": chosen if is_of_some or outcome.part else [], "leaves_rest": is_of_some}
+    documents = related_rows.of(outcome, "documents")
+    chosen = [document.pk for document in documents] if is_of_some or outcome.part else []
+    scope = {"documents": chosen, "leaves_rest": is_of_some, _CHECKED: []}
+    if titles.needs_check(outcome.kind, hides_titles=outcome.hides_titles):  # they were checked for this decision
+        scope[_CHECKED] = [titles.title_key(document) for document in documents]
     return deciding.undo(outcome, actor, reason, is_draft=True, draft_scope=scope, follows_approval=False)
 
 
@@ -116,4 +128,11 @@ def _scope_of(draft: Outcome) -> Scope:
 def _check(draft: Outcome, day: date, on: date) -> list[Document]:
     given = Particulars(**{one.name: getattr(draft, one.name) for one in fields(Particulars)})
     kind, reason = OutcomeKind(draft.kind), draft.opened("reason")
-    return deciding.check_decision(draft.case, kind, day, _scope_of(draft), reason, given, on)
+    documents = deciding.check_decision(draft.case, kind, day, _scope_of(draft), reason, given, on)
+    _require_checked_titles(draft, documents)
+    return documents
+
+
+def _require_checked_titles(draft: Outcome, documents: Iterable[Document]) -> None:
+    if _CHECKED in draft.draft_scope and titles.needs_check(draft.kind, hides_titles=draft.hides_titles):
+        titles.require_checked(documents, draft.draft_scope[_CHECKED])

@@ -42,6 +42,12 @@ class DecideRequestView(RequestFormView):
     template_name = "disclosures/decide_request.html"
     context_object_name = "case"
 
+    def get_form(self, form_class: Any = None) -> Any:
+        form = super().get_form(form_class)
+        if not form.documents:
+            form.fields.pop("checked_titles", None)
+        return form
+
     def perform(self, form: Any) -> Any:
         outcome = super().perform(form)
         for words in cautions.warnings_of(self.object, outcome.kind, outcome.decided_on):

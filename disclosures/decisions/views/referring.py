@@ -20,8 +20,7 @@ from disclosures.cases.views.number_columns import number_options
 from disclosures.cases.wording import present_subject
 from disclosures.decisions.answered_documents import answered_documents
 from disclosures.decisions.earlier_answers import earlier_answers
-from disclosures.decisions.forms.answer import DRAFT_BUTTON, MARKER, AnswerForm
-from disclosures.decisions.forms.documents import AnswerReferralForm
+from disclosures.decisions.forms.answer import DRAFT_BUTTON, AnswerForm
 from disclosures.decisions.forms.referring import ReferRequestForm, ReturnReferralForm
 from disclosures.decisions.services import answering
 from disclosures.decisions.services import referring as services
@@ -95,29 +94,19 @@ class ReferralFormView(RequestFormView):
 
 
 class AnswerReferralView(ReferralFormView):
-    """A POST without the page's marker is read as the two grids of earlier releases."""
-
+    form_class = AnswerForm
+    form_takes = {"referral": "object"}
     service = answering.answer_with_originals
     heading = "照会への回答"
     submit_label = "回答"
     template_name = "disclosures/answer_referral.html"
 
     @property
-    def is_released_post(self) -> bool:
-        return self.request.method == "POST" and MARKER not in self.request.POST
-
-    @property
     def is_draft(self) -> bool:
-        return not self.is_released_post and DRAFT_BUTTON in self.request.POST
-
-    def get_form_class(self) -> Any:
-        return AnswerReferralForm if self.is_released_post else AnswerForm
+        return DRAFT_BUTTON in self.request.POST
 
     def get_initial(self) -> dict[str, Any]:
-        return self.get_form_class().of(self.object)
-
-    def form_options(self) -> dict[str, Any]:
-        return {"case": self.object.case} if self.is_released_post else {"referral": self.object}
+        return AnswerForm.of(self.object)
 
     def validate(self, form: Any) -> bool:
         is_valid = super().validate(form)
@@ -133,7 +122,7 @@ class AnswerReferralView(ReferralFormView):
             self._keep_uploads(form)
 
     def _keep_uploads(self, form: Any) -> None:
-        if self.is_released_post or not form.uploads:
+        if not form.uploads:
             return
         try:
             form.show_kept(answering.keep_uploads(self.object, uploads=form.uploads, actor=self.user))

@@ -36,7 +36,6 @@ class AskThirdPartyForm(CaseForm):
         help_text="これらの根拠で開示するときは、意見照会が必須です（法第86条第2項）。",
     )
     basis_reason = text_box("その根拠に該当する理由", 2, required=False)
-    needed = frozenset({"sends_later"})
     optional_notes = {"basis_reason": "根拠を選択したときは必須"}
 
     def __init__(self, *args: Any, case: DisclosureRequest, on: date, **kwargs: Any) -> None:

@@ -21,12 +21,12 @@ def _carried() -> forms.IntegerField:
 
 
 class DocumentsMixin(PreparedCopyMixin):
-    """The hidden fields carry what the page proposed. A POST without `counted` names no documents."""
+    """The hidden fields carry what the page proposed."""
 
     counted = _carried()
     counted_colour = _carried()
     counted_discs = _carried()
-    priced = _carried()
+    priced = forms.IntegerField(min_value=0, widget=forms.HiddenInput)
     postage = _carried()
     plan: Plan
     leaves_some = False  # whether a document that is due is not preselected
@@ -35,7 +35,6 @@ class DocumentsMixin(PreparedCopyMixin):
         """Preselect those that are due; where some of them have an approved copy, only these and the recordings."""
         self.disclosed = {str(row.document.pk): row for row in self.plan.documents}
         ready = {str(draft.document.pk) for draft in self.drafts if not draft.why_not_deliverable()}
-        self.in_work = {str(draft.document.pk) for draft in self.drafts} - ready
         due = [str(row.document.pk) for row in self.plan.due_documents]
         chosen = due
         if ready.intersection(due):
@@ -44,7 +43,6 @@ class DocumentsMixin(PreparedCopyMixin):
         if self.disclosed:
             self.fields["documents"] = forms.MultipleChoiceField(
                 label="実施する文書",
-                required=not self.is_bound or "counted" in self.data,
                 choices=[(key, self._label(key, row)) for key, row in self.disclosed.items()],
                 initial=chosen,
                 widget=forms.CheckboxSelectMultiple,
@@ -62,9 +60,7 @@ class DocumentsMixin(PreparedCopyMixin):
             self.fields[_COUNTED[name]].initial = number
         self.fields["priced"].initial = cost or 0
         self.fields["postage"].initial = postage
-        if cost is None or postage is None:
-            self.fields["fee"].initial = self.plan.account.credit or None
-        else:
+        if cost is not None and postage is not None:
             self.fields["fee"].initial = cost + postage
         lines = price_lines(Quantity(sheets=2, colour_sheets=1, discs=1), self.plan.schedule)
         prices = [f"{line.medium}1枚{line.price:,}円。" for line in lines if line.price is not None]
@@ -76,7 +72,7 @@ class DocumentsMixin(PreparedCopyMixin):
         self.fields["fee"].help_text = f"{''.join(prices)}{included}を含む合計です。"
 
     def _quantity_of(self, key: str) -> Quantity:
-        return Quantity() if key in self.in_work else self.plan.quantities[int(key)]
+        return self.plan.quantities[int(key)]
 
     def _label(self, key: str, row: Disclosed) -> str:
         state = "閲覧済み" if row.methods else ""
@@ -100,24 +96,19 @@ class DocumentsMixin(PreparedCopyMixin):
         given = self.cleaned_data
         keys = given.get("documents", [])
         method = given["method"]
-        is_released = given["priced"] is None
-        if is_released and not keys:
-            return
         total = self._total(keys, method)
         if (offer := self.offers.get(given.get("prepared", ""))) and offer.copy.is_approved:
             self.offers[offer.copy.digest] = offer._replace(sheets=total.sheets)  # for an empty field
         typed = Quantity(**{name: given[name] or 0 for name in _COUNTED})
         counted = Quantity(**{name: given[hidden] or 0 for name, hidden in _COUNTED.items()})
-        if is_released and typed.sheets != given["counted"]:
-            return
         quantity = total if typed == counted else typed
         cost = self._cost(keys, method, quantity)
-        fee = self._fee(cost, counted, is_recounted=quantity != typed) if quantity or typed == counted else given["fee"]
+        fee = self._fee(cost, is_recounted=quantity != typed) if quantity or typed == counted else given["fee"]
         if (quantity, fee or 0) == (typed, given["fee"] or 0):
             given["fee"] = fee
             return
         figures = {name: number or None for name, number in asdict(quantity).items()} | {"fee": fee}
-        if method == Method.READING and not (fee or is_released):
+        if method == Method.READING and not fee:
             given.update(figures)
             return
         # The price of typed sheets is what the user expects. Other documents or another postage are shown first.
@@ -128,22 +119,18 @@ class DocumentsMixin(PreparedCopyMixin):
         for name, number in figures.items():
             data[name] = "" if number is None else str(number)
         self.data = data
-        if is_expected and fee is not None and not is_released:
+        if is_expected and fee is not None:
             given["fee"] = fee
             return
         told = "枚数と費用を入力して" if fee is None else "枚数と費用を計算し直しました。確認して"
         raise ValidationError({"sheets": f"選択した文書と方法に合わせて{told}、もう一度登録してください。"})
 
-    def _fee(self, cost: int | None, counted: Quantity, *, is_recounted: bool) -> int | None:
+    def _fee(self, cost: int | None, *, is_recounted: bool) -> int | None:
         """A typed fee has its own postage, and changes only by what other documents cost."""
         given = self.cleaned_data
         fee: int | None = given["fee"]
-        priced: int | None = given["priced"]
+        priced: int = given["priced"]
         postage = self.plan.postage(given["method"])
-        if priced is None:
-            priced = counted.sheets * (self.plan.schedule.sheet_cost if self.plan.schedule else 0)
-            if not is_recounted and (postage or 0) == (given["postage"] or 0):
-                return fee
         is_as_proposed = (fee or 0) == priced + (given["postage"] or 0) or (fee is None and not priced)
         if cost is None:
             return None if is_as_proposed and priced else fee
@@ -156,4 +143,4 @@ class DocumentsMixin(PreparedCopyMixin):
     def chosen_documents(self) -> dict[str, object]:
         """The service's arguments."""
         chosen = [self.disclosed[key].document for key in self.cleaned_data.get("documents", ())]
-        return {"documents": chosen or None, "is_repeated": self.cleaned_data.get("is_repeated", False)}
+        return {"documents": chosen, "is_repeated": self.cleaned_data.get("is_repeated", False)}

@@ -17,7 +17,7 @@ _KEPT = "kept"
 
 
 class TellCostForm(CaseForm):
-    seen = forms.CharField(widget=forms.HiddenInput, required=False)  # the cost that the page showed
+    seen = forms.CharField(widget=forms.HiddenInput)  # the cost that the page showed
 
 
 class ApplicationForm(CaseForm):
@@ -65,7 +65,7 @@ class ApplicationForm(CaseForm):
 class PaymentForm(CaseForm):
     amount = amount_box("金額（円）")
     paid_on = day_box("受領した日")
-    seen = forms.IntegerField(required=False, widget=forms.HiddenInput)
+    seen = forms.IntegerField(widget=forms.HiddenInput)
 
     def __init__(self, *args: Any, plan: Plan, kind: PaymentKind, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)

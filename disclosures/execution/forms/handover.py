@@ -9,14 +9,14 @@ from django.core.exceptions import ValidationError
 from django.forms.boundfield import BoundField
 from django.http import QueryDict
 
-from common.explicit_answers import question, was_asked
+from common.explicit_answers import question
 from common.wareki import format_date
 from disclosures.appeals.stays import is_contested
 from disclosures.cases.forms.parts import amount_box
 from disclosures.execution.forms.documents import DocumentsMixin
 from disclosures.execution.plans import Plan
 from disclosures.execution.prices import Quantity
-from disclosures.execution.services.executing import CONTESTED, EXECUTION_FIELDS
+from disclosures.execution.services.executing import CONTESTED, EXECUTION_FIELDS, NEEDS_IDENTITY
 from disclosures.models import AT_THE_COUNTER, IdentityProof, Method, Outcome, PaymentKind
 from disclosures.redaction.check_forms import RedactionForm
 from disclosures.redaction.copies import FitCopy, UnfitCopy, fit_copy
@@ -77,7 +77,6 @@ class ExecuteDisclosureForm(DocumentsMixin, RedactionForm, CaseForm):
     despite_appeal = forms.BooleanField(
         label="執行停止はないことを確認し、審理中に実施する", required=False, help_text=CONTESTED
     )
-    is_asked = forms.BooleanField(widget=forms.HiddenInput, required=False, initial=True)  # a released POST lacks it
     applied_on = day_box("申出のあった日", required=False)
     is_late_excused = forms.BooleanField(label="申出が期限後となったことに正当な理由がある", required=False)
 
@@ -217,11 +216,6 @@ class ExecuteDisclosureForm(DocumentsMixin, RedactionForm, CaseForm):
     def _tell_examined(self) -> None:
         self["file"].help_text = "検査済みのPDFがあります。差し替える場合のみ選択してください。"
 
-    @property
-    def is_from_page(self) -> bool:
-        """A released program answers none of the questions, and gives the day of a payment as `paid_on`."""
-        return was_asked(self, "identity_proof")
-
     def clean(self) -> dict[str, Any]:
         given = self.cleaned_data
         if self.errors:
@@ -232,9 +226,8 @@ class ExecuteDisclosureForm(DocumentsMixin, RedactionForm, CaseForm):
         if is_on_paper and not (given["sheets"] or given["discs"]) and self.plan.is_for_some_sheets:
             raise ValidationError({"sheets": "一部の写しの申出です。交付する枚数を入力してください。"})
         self.recount()
-        if self.is_from_page:
-            self._clean_delivery()
-            self._clean_money()
+        self._clean_delivery()
+        self._clean_money()
         return given
 
     def _clean_delivery(self) -> None:
@@ -250,7 +243,7 @@ class ExecuteDisclosureForm(DocumentsMixin, RedactionForm, CaseForm):
             given["identity_proof"] = ""
             return
         if not given["identity_proof"]:
-            self.add_error("identity_proof", "来庁した人の本人確認をして、その書類を選択してください。")
+            self.add_error("identity_proof", NEEDS_IDENTITY)
         if (why := self.plan.why_early(given["executed_on"])) and not given["is_early_confirmed"]:
             self.add_error("is_early_confirmed", f"{why}日付を改めるか、チェックを入れてください。")
 
@@ -267,8 +260,7 @@ class ExecuteDisclosureForm(DocumentsMixin, RedactionForm, CaseForm):
         given = self.cleaned_data | {"fee": self.cleaned_data["fee"] or 0} | self.prepared_values()
         values = {name: given[name] for name in (*EXECUTION_FIELDS, "colour_sheets", "discs", "identity_proof")}
         arguments = {name: given[name] for name in ("is_late_excused", "way", "tracking_number")}
-        arguments["despite_appeal"] = given.get("despite_appeal", False) if given["is_asked"] else None
+        arguments["despite_appeal"] = given.get("despite_appeal", False)
         if given["payment"] in PaymentKind.values:
             arguments["payment"] = (given["payment"], given["paid_on"] or given["executed_on"])
-            values["paid_on"] = None
         return arguments | {"values": values, "copy": given["file"]} | self.chosen_documents()

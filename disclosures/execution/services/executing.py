@@ -25,16 +25,17 @@ from disclosures.execution.handovers import Disclosed, disclosed_by, parts_key, 
 from disclosures.execution.services.settlements import pay_rest, settle
 from disclosures.execution.services.third_parties import is_told, opponents
 from disclosures.letters.told import announced_days
-from disclosures.models import AppealParty, Document, Execution, Handover, Method, Outcome, PaymentKind
+from disclosures.models import AT_THE_COUNTER, AppealParty, Document, Execution, Handover, Method, Outcome, PaymentKind
 from disclosures.redaction.copies import FitCopy
-from disclosures.redaction.handover import leaving
+from disclosures.redaction.handover import leaving, require_checked
 from history.errors import DomainError
 from history.writing import Actor
 
-EXECUTION_FIELDS = ("method", "applied_on", "executed_on", "sheets", "fee", "waived", "paid_on")
+EXECUTION_FIELDS = ("method", "applied_on", "executed_on", "sheets", "fee", "waived")
 # What leaves the house as a file is examined first. A copy on paper hides nothing, and need not come from a file.
 EXAMINED = frozenset({Method.ONLINE})
 _NEEDS_PDF = "提供するPDFを選択してください。墨塗りを検査します。録音等のみのときは、光ディスクの枚数を入力します。"
+NEEDS_IDENTITY = "来庁した人の本人確認をして、その書類を選択してください。"
 CONTESTED = "第三者の審査請求が審理中です。開示は取り消せないため、執行停止の要否を確認してから実施します。"
 
 
@@ -60,45 +61,41 @@ def execute_disclosure(
     copy: FitCopy | None,
     on: date,
     actor: Actor,
+    documents: Sequence[Document],
     is_late_excused: bool = False,
-    documents: Sequence[Document] | None = None,
     is_repeated: bool = False,
     way: str = "",
     tracking_number: str = "",
-    despite_appeal: bool | None = None,
+    despite_appeal: bool = False,
     payment: tuple[str, date] | None = None,
 ) -> Execution:
     """開示の実施: `values` of EXECUTION_FIELDS; `copy`: what was sent or given as a file, examined before.
 
-    Without `documents`, it is of those whose approved copies `copy` stands for, or else of all. Named documents whose
-    copies the requester has already need `is_repeated`. `despite_appeal`: the answer to whether it is to be disclosed
-    while a third party's appeal is pending; None where nobody was asked. `payment` has the kind and the day of a
-    payment for what earlier ones leave of the fee. `values` may also have `colour_sheets`, `discs` and
-    `identity_proof`.
+    `documents` is empty only for a decision that names none. Those whose copies the requester has already need
+    `is_repeated`. `despite_appeal`: the answer to whether it is to be disclosed
+    while a third party's appeal is pending. `payment` has the kind and the day of a
+    payment for what earlier ones leave of the fee. `values` may also have `colour_sheets` and `discs`, and at the
+    counter it must have `identity_proof`.
     Raises NotExecutable, LateApplication, WrongDay, ValidationError.
     """
     outcome = locked_row(outcome, actor, "execute_disclosure")
     _check_decision(outcome, values["executed_on"], on)
+    require_checked(outcome)
     _check_contest(outcome, despite_appeal)
     _check_application(outcome, values["applied_on"], values["executed_on"], is_late_excused=is_late_excused)
     copies, digest = leaving(outcome, copy, documents)
-    of_document, disclosed = {one.document: one for one in copies}, disclosed_by(outcome)
-    wanted = set(documents or of_document or (one.document for one in disclosed))
-    chosen = [one for one in disclosed if one.document in wanted]
-    if len(chosen) != len(wanted):
-        raise NotExecutable("この決定で開示しない文書が選択されています。選択し直してください。")
+    of_document = {made.document: made for made in copies}
+    chosen = _chosen(outcome, documents)
     _check_returns(outcome, chosen, values["executed_on"])
     if values["method"] in EXAMINED:
         _check_examined(chosen, values, len(copies), digest)
-    _check_payment(outcome, values["fee"], values["paid_on"], on)
-    if (way or tracking_number) and values["method"] != Method.SENDING:
-        raise ValidationError({"way": "送付の方法と追跡番号は、写しの送付の場合のみ入力します。"})
+    _check_delivery(values, is_posted=bool(way or tracking_number))
     given = {**values, "outcome": outcome, "copy_digest": digest, "way": way}
     keys = {one.document.pk: parts_key(one.document) for one in chosen}
     if there := _entered_before(outcome, given, keys):  # a second click
         return there
     again = "、".join(one.name for one in chosen if one.is_copied)
-    if documents and again and not is_repeated and values["method"] != Method.READING:
+    if again and not is_repeated and values["method"] != Method.READING:
         raise NotExecutable(f"{again}は交付済みです。選択を外すか、「再度交付する」にチェックを入れてください。")
     application = present_application(outcome)
     if application and application.applied_on <= values["executed_on"]:
@@ -123,7 +120,9 @@ def execute_disclosure(
 def pay_fee(execution: Execution, *, paid_on: date, on: date, actor: Actor) -> Execution:
     """費用の受取り. Raises WrongDay, ValidationError."""
     row = locked_row(execution, actor, "pay_fee")
-    _check_payment(row, row.fee, paid_on, on)
+    if not row.fee:
+        raise ValidationError({"paid_on": "費用がないため、受領日は空欄にしてください。"})
+    require_day(row.case, "費用の受領日", paid_on, on)
     if is_self_paid(row):
         return write(row, actor, "pay_fee", {"paid_on": paid_on}, {})
     if row.paid_on is None:
@@ -137,13 +136,30 @@ def pay_fee(execution: Execution, *, paid_on: date, on: date, actor: Actor) -> E
     return row
 
 
+def _chosen(outcome: Outcome, documents: Sequence[Document]) -> list[Disclosed]:
+    disclosed = disclosed_by(outcome)
+    chosen = [row for row in disclosed if row.document in documents]
+    if len(chosen) != len(set(documents)):
+        raise NotExecutable("この決定で開示しない文書が選択されています。選択し直してください。")
+    if disclosed and not chosen:
+        raise ValidationError({"documents": "実施する文書を選択してください。"})
+    return chosen
+
+
 def _entered_before(outcome: Outcome, given: Mapping[str, Any], keys: dict[int, int]) -> Execution | None:
-    unpriced = {name: value for name, value in given.items() if name not in ("fee", "waived", "paid_on")}
+    unpriced = {name: value for name, value in given.items() if name not in ("fee", "waived")}
     is_same = Q(**given) | Q(**unpriced, charge=given["fee"])
     for there in outcome.case.executions.standing().filter(is_same, returned_on=None):
         if dict(there.handovers.values_list("document", "parts_key")) in (keys, {}):
             return there
     return None
+
+
+def _check_delivery(values: Mapping[str, Any], *, is_posted: bool) -> None:
+    if values["method"] in AT_THE_COUNTER and not values.get("identity_proof"):
+        raise ValidationError({"identity_proof": NEEDS_IDENTITY})
+    if is_posted and values["method"] != Method.SENDING:
+        raise ValidationError({"way": "送付の方法と追跡番号は、写しの送付の場合のみ入力します。"})
 
 
 def _check_examined(chosen: Sequence[Disclosed], values: Mapping[str, Any], approved: int, digest: str) -> None:
@@ -202,8 +218,8 @@ def _check_requester(outcome: Outcome, executed_on: date) -> None:
         raise NotExecutable("代理人の資格喪失の届出があり、請求は取り下げられたものとみなされます（令第22条第5項）。")
 
 
-def _check_contest(outcome: Outcome, despite_appeal: bool | None) -> None:
-    if despite_appeal is False and is_contested(outcome):
+def _check_contest(outcome: Outcome, despite_appeal: bool) -> None:
+    if not despite_appeal and is_contested(outcome):
         raise ValidationError({"despite_appeal": f"{CONTESTED}実施するときは、チェックを入れてください。"})
 
 
@@ -282,11 +298,3 @@ def _check_application(outcome: Outcome, applied_on: date | None, executed_on: d
     last = last_day_to_apply(outcome, told_on)
     if last is not None and applied_on > last and not is_late_excused:
         raise LateApplication(last)
-
-
-def _check_payment(row: Outcome | Execution, fee: int, paid_on: date | None, on: date) -> None:
-    if paid_on is None:
-        return
-    if not fee:
-        raise ValidationError({"paid_on": "費用がないため、受領日は空欄にしてください。"})
-    require_day(row.case, "費用の受領日", paid_on, on)

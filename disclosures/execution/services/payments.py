@@ -11,12 +11,10 @@ from disclosures.cases.services.rows import locked_row, require_day
 from disclosures.execution.accounts import Account, is_self_paid
 from disclosures.execution.plans import Plan
 from disclosures.execution.receipts import receipt_values
-from disclosures.execution.services.settlements import pay_rest, settle
+from disclosures.execution.services.settlements import settle
 from disclosures.models import Execution, Outcome, Payment, PaymentKind
 from history.errors import DomainError, StalePage
 from history.writing import Actor
-
-__all__ = ["pay_rest", "record_payment", "remove_execution", "remove_payment", "settle", "tell_cost"]
 
 
 @transaction.atomic
@@ -28,13 +26,13 @@ def record_payment(
     on: date,
     actor: Actor,
     kind: str = PaymentKind.RECEIVED,
-    seen: int | None = None,
+    seen: int,
 ) -> Payment:
     """Record a receipt, a waiver or a refund. `seen` is the number of payments that the page showed."""
     outcome = locked_row(outcome, actor, "record_payment")
     account = Account(outcome)
     label = PaymentKind(kind).label
-    if seen not in (None, len(account.payments)):
+    if seen != len(account.payments):
         raise DomainError(
             "画面を開いた後に、費用の登録が変わりました。請求のページで確認してから、開き直してください。"
         )
@@ -57,13 +55,13 @@ def record_payment(
 
 
 @transaction.atomic
-def tell_cost(outcome: Outcome, *, on: date, actor: Actor, seen: str = "") -> Outcome:
+def tell_cost(outcome: Outcome, *, on: date, actor: Actor, seen: str) -> Outcome:
     """Record that the requester was told the present cost. Raises DomainError, StalePage if another was `seen`."""
     outcome = locked_row(outcome, actor, "tell_cost")
     plan = Plan(outcome, on)
     if not (plan.is_offered and plan.unpaid):
         raise DomainError("お知らせする額がありません。額が未定のときは、申出の登録で費用を入力してください。")
-    if seen not in ("", str(plan.cost)):
+    if seen != str(plan.cost):
         raise StalePage
     write(outcome.case, actor, "tell_cost", {"told_cost": plan.cost}, {})
     return outcome
@@ -79,7 +77,7 @@ def remove_payment(payment: Payment, *, reason: str, actor: Actor) -> Payment:
 
 
 @transaction.atomic
-def remove_execution(execution: Execution, *, reason: str, actor: Actor, keeps_payment: bool = False) -> Execution:
+def remove_execution(execution: Execution, *, reason: str, actor: Actor, keeps_payment: bool) -> Execution:
     """Revoke an execution. Its payments stay; money that was entered as a part of it stays with `keeps_payment`."""
     action = "remove_execution"
     execution = take_back(locked_row(execution, actor, action), actor, action, reason)

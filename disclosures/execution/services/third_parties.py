@@ -34,7 +34,7 @@ def ask_third_party(
     actor: Actor,
     basis: str = "",
     basis_reason: str = "",
-    sends_later: bool | None = None,
+    sends_later: bool,
 ) -> ThirdParty:
     """第三者への意見照会 about one document, or all of them; with a `basis` the mandatory one of 法第86条第2項.
 

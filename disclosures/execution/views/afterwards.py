@@ -21,6 +21,7 @@ from disclosures.execution.services import executing, payments, recipients, thir
 from disclosures.letters.services import words_of
 from disclosures.letters.sources import new_figures
 from disclosures.models import Execution
+from disclosures.redaction.handover import why_unchecked
 from disclosures.requesters.views.reading import opened
 
 
@@ -96,8 +97,8 @@ class ExecuteDisclosureView(RowFormView):
         letters = self.subject.letters.issued().filter(outcome=self.object, appeal=in_force(self.object).appeal)
         figures = [one for letter in letters for one in new_figures(letter, words_of(letter))] if form.drafts else []
         stayed = any(one.holds_on(self.today) for one in stays_of(self.object))
-        why = executing.why_not_executable(self.object, self.today) if stayed else ""
-        return {"earliest": executing.earliest(self.object), "new_figures": figures, "stay": why}
+        why = executing.why_not_executable(self.object, self.today) if stayed else why_unchecked(self.object)
+        return {"earliest": executing.earliest(self.object), "new_figures": figures, "refusal": why}
 
 
 class PayFeeView(ClosingMixin, DayFormView, RowFormView):

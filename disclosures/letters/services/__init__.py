@@ -17,21 +17,19 @@ from disclosures.letters.services.drafts import (
 from disclosures.letters.services.errors import (
     AuthorityLost,
     Incomplete,
-    NoLongerDraft,
     NothingToTell,
     OtherDay,
     Outdated,
     TellsWhoAsks,
 )
 from disclosures.letters.services.issues import SHEET, issue_letter, require_ready, set_day, why_wrong_day
-from disclosures.letters.services.texts import check_letter, gaps, open_letter, words_of
+from disclosures.letters.services.texts import check_letter, open_letter, words_of
 
 __all__ = [
     "HEAD",
     "SHEET",
     "AuthorityLost",
     "Incomplete",
-    "NoLongerDraft",
     "NothingToTell",
     "OtherDay",
     "Outdated",
@@ -44,7 +42,6 @@ __all__ = [
     "edit_letter",
     "follow_return",
     "follow_sending",
-    "gaps",
     "issue_letter",
     "open_letter",
     "redraft_letter",

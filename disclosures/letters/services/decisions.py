@@ -19,10 +19,9 @@ from disclosures.cases.holders import Holders
 from disclosures.cases.services.entries import write
 from disclosures.cases.services.rows import locked
 from disclosures.decisions.services.drafts import is_changeable, make_decision, return_to_draft
-from disclosures.letters import carrying, drafting, waiting
-from disclosures.letters.defaults import first_visit_day
+from disclosures.letters import carrying, drafting
 from disclosures.letters.services.companions import companions_dated
-from disclosures.letters.services.drafts import compose, move_day, open_offer
+from disclosures.letters.services.drafts import compose, date_for_issue, move_day
 from disclosures.letters.services.texts import seal_words, words_of
 from disclosures.letters.subjects import letter_of
 from disclosures.models import Appeal, Letter, LetterKind, LetterStatus, Outcome, OutcomeKind
@@ -132,6 +131,8 @@ def _follow_ruling(letter: Letter, appeal: Appeal, day: date | None, actor: Acto
 def _rule_with(letter: Letter, appeal: Appeal, day: date | None, actor: Actor, *, follows_approval: bool) -> None:
     """The ruling of a locked draft is made on `day`, or is a draft again; the letter follows."""
     appeal.case, words, person = letter.case, words_of(letter), person_of(letter.case)
+    if letter.party:  # which was read with an appeal of its own, and must see the ruling too
+        letter.party.appeal = appeal
     before = drafting.draft(letter, person)
     if day is None:
         with suppress(DomainError), transaction.atomic(), companions_dated(letter, actor, RULING_DATING):
@@ -172,7 +173,7 @@ def decide_with(letter: Letter, day: date, on: date, actor: Actor, *, follows_ap
         _rule_with(letter, cast(Appeal, letter.appeal), day, actor, follows_approval=follows_approval)
         return
     outcome, words, person = cast(Outcome, letter.outcome), words_of(letter), person_of(letter.case)
-    outcome.case, dated_on = letter.case, letter.paper_day
+    outcome.case = letter.case
     before = drafting.draft(letter, person)
     if letter.appeal:
         letter.appeal.case = letter.case
@@ -184,8 +185,7 @@ def decide_with(letter: Letter, day: date, on: date, actor: Actor, *, follows_ap
     carrying.replace_lines(words, before, drafting.draft(letter, person))
     if not letter.appeal and (fact := words.get(carrying.FACTS, {}).get("decided_on")):
         fact[1] = format_date(day)
-    move_day(letter, words, max(day, dated_on))
-    open_offer(words, dated_on, max(first_visit_day(letter, words, dated_on), waiting.first_day(letter) or date.min))
+    date_for_issue(letter, words, max(day, letter.paper_day))
     seal_words(letter, words)
     letter.lock += 1
     letter.save_as(actor, action=DATING)

@@ -41,6 +41,8 @@ from disclosures.models import (
     RequestStatus,
     ThirdParty,
 )
+from disclosures.redaction.letters import why_unsendable
+from history.errors import DomainError
 from history.writing import Actor
 
 _STEPS = {
@@ -133,6 +135,8 @@ def take_step(letter: Letter, day: date, on: date, actor: Actor) -> None:
 def _require_sendable(letter: Letter, before: date | None, now: date | None) -> None:
     if before is None:
         refuse_barred(letter.case, letter.kind)
+        if why := why_unsendable(letter):
+            raise DomainError(why)
     if now is not None and now > (before or date.min) and not letter.case.key.erased_at:
         sendings.require_timely(letter, words_of(letter), now)
 

@@ -11,17 +11,18 @@ from disclosures.appeals import papers
 from disclosures.cases import related_rows
 from disclosures.cases.services.rows import locked, require_day
 from disclosures.deadlines.notices import is_of_earlier_term
-from disclosures.letters import added_figures, carrying, drafting, offer, sendings, sources, values, waiting
+from disclosures.letters import added_figures, carrying, drafting, sendings, sources, values, visit_days, waiting
 from disclosures.letters.drafting import Words, counted_from
 from disclosures.letters.facts import last_day_to_apply_on
 from disclosures.letters.named_blanks import NAMED
-from disclosures.letters.services.errors import NoLongerDraft, NothingToTell, refuse_barred
+from disclosures.letters.services.errors import NothingToTell, refuse_barred
 from disclosures.letters.services.texts import seal_words, words_of
 from disclosures.letters.subjects import ABOUT, Subject, subjects_of
+from disclosures.letters.told import told_in
 from disclosures.models import DisclosureRequest, Letter, LetterKind, LetterStatus, Outcome, OutcomeKind
 from disclosures.requesters.services.people import look_at_requester
 from dispatches.models import UNDELIVERED, Dispatch
-from dispatches.services import approvals, issues, orphans
+from dispatches.services import approvals, issues
 from dispatches.services.afterwards import correct_dispatch, correction_sentence, note_correction
 from history.errors import DomainError
 from history.writing import Actor
@@ -133,8 +134,9 @@ def _correction(old: Letter, subject: Subject, sentence: str, on: date, person: 
     carrying.carry_over(typed, words, new.paper_day)
     if not is_resent:
         sources.keep_periods(words, new.paper_day)
+    offered = told_in(words, old.paper_day).offered_days
     move_day(new, words, on)
-    open_offer(words, old.paper_day if is_resent else on, on)
+    visit_days.follow_date(new, words, old.paper_day, offered)
     words["lead"] = f"{sentence}\n{words['lead']}"
     seal_words(new, words)
     return new
@@ -202,8 +204,6 @@ def apply_edits(
 @transaction.atomic
 def drop_letter(letter: Letter, *, actor: Actor) -> Letter:
     """通知書等の取りやめ: the draft stays, marked so. Raises NoLongerDraft."""
-    if orphans.has_ended(Letter.PAPER_KIND, letter):
-        return locked(letter.case, actor, "drop_letter").letters.get(pk=letter.pk)
     return issues.drop(locked_draft(letter, actor, "drop_letter"), actor=actor, action="drop_letter")
 
 
@@ -211,7 +211,7 @@ def locked_draft(letter: Letter, actor: Actor, action: str) -> Letter:
     """The draft as it stands, its request under lock."""
     case = locked(letter.case, actor, action)
     row = Letter.objects.select_related(*ABOUT, "organ").get(pk=letter.pk, case=case)
-    issues.require_draft(row, NoLongerDraft)
+    issues.require_draft(row)
     row.case = case
     return row
 
@@ -234,11 +234,16 @@ def move_day(letter: Letter, words: Words, day: date) -> None:
         _extend_offer(words, day, before["apply_by"], after["apply_by"])
 
 
-def _extend_offer(words: Words, day: date, old_deadline: date, new_deadline: date) -> None:
-    """Keep the days for a visit from ending before the period for the 申出, if they did not before.
+def date_for_issue(letter: Letter, words: Words, day: date) -> None:
+    """`move_day` for a date that nobody typed, so the days for a visit follow too."""
+    since = letter.paper_day
+    offered = told_in(words, since).offered_days
+    move_day(letter, words, day)
+    visit_days.follow_date(letter, words, since, offered)
 
-    Days that are over by `day` stay, so that such a letter is edited and approved again.
-    """
+
+def _extend_offer(words: Words, day: date, old_deadline: date, new_deadline: date) -> None:
+    """Keep the days for a visit from ending before the period for the 申出, if they did not before."""
     last_day = values.day_in(words, "last_day")
     if last_day and max(day, old_deadline) <= last_day < new_deadline:
         values.enter(words, "last_day", new_deadline.isoformat())
@@ -252,18 +257,6 @@ def _move_value(words: Words, name: str, old: date, new: date, paper_day: date) 
         for section in words["sections"]:
             if section["key"] == NAMED[name].section:
                 section["text"] = section["text"].replace(format_date(old), format_date(new))
-
-
-def open_offer(words: Words, since: date, day: date) -> None:
-    """A period for visits that would have begun by `day` begins on that day."""
-    if values.is_stored_in(words):
-        values.follow_text(words, since)
-        if (first := values.day_in(words, "first_day")) and first < day:
-            values.enter(words, "first_day", day.isoformat())
-        return
-    for section in words["sections"]:
-        if section["key"] == waiting.EXECUTION:
-            section["text"] = offer.opening_on(section["text"], since, day)
 
 
 @reading_once()

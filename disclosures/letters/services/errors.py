@@ -6,8 +6,7 @@ from datetime import date
 from common.wareki import format_date
 from disclosures.letters.gaps import why_barred
 from disclosures.letters.naming import Telling
-from disclosures.models import DisclosureRequest, Letter
-from dispatches import errors
+from disclosures.models import DisclosureRequest
 from history.errors import DomainError
 from history.facts import FactsChanged
 
@@ -16,13 +15,6 @@ class NothingToTell(DomainError):
     """もとになる事実なし: what the letter would tell is not registered, or was taken back."""
 
     default_message = "この通知書の基になる決定などが、登録されていないか、取り消されています。"
-
-
-class NoLongerDraft(errors.NoLongerDraft):
-    """Under its released name and parameter."""
-
-    def __init__(self, letter: Letter) -> None:
-        super().__init__(letter)
 
 
 class Incomplete(DomainError):

@@ -16,12 +16,11 @@ from disclosures.deadlines.notices import ACTS, is_of_earlier_term
 from disclosures.deadlines.renewals import tells_renewal
 from disclosures.decisions.services.transfers import require_transferred
 from disclosures.letters import drafting, sendings, sources
-from disclosures.letters.defaults import first_visit_day
 from disclosures.letters.gaps import gaps_of, why_outdated
 from disclosures.letters.naming import telling
 from disclosures.letters.services.decisions import decide_with
 from disclosures.letters.services.deliveries import require_step
-from disclosures.letters.services.drafts import locked_draft, move_day, open_offer
+from disclosures.letters.services.drafts import date_for_issue, locked_draft
 from disclosures.letters.services.errors import (
     Incomplete,
     NothingToTell,
@@ -89,8 +88,7 @@ def set_day(letter: Letter, day: date) -> None:
     except (OtherDay, ValidationError):  # the request has it as told on the draft's day
         sources.keep_periods(words, drafted_on)
     letter.paper_day = drafted_on
-    move_day(letter, words, day)
-    open_offer(words, drafted_on, first_visit_day(letter, words, drafted_on))
+    date_for_issue(letter, words, day)
     drafting.layout_of(letter)
     if letter.kind in ACTS:  # their days are mended in the request, not in the editor
         sendings.require_timely(letter, words, day)

@@ -5,7 +5,6 @@ import json
 from common import municipality
 from disclosures.letters import carrying, values
 from disclosures.letters.drafting import Words
-from disclosures.letters.gaps import unfilled
 from disclosures.letters.naming import Telling, telling
 from disclosures.models import Letter
 from disclosures.requesters.services.people import note_look, note_visit, person_of
@@ -38,11 +37,6 @@ def words_of(letter: Letter) -> Words:
 def seal_words(letter: Letter, words: Words) -> None:
     values.follow_text(words, letter.paper_day)
     letter.seal(words=json.dumps(words, ensure_ascii=False))
-
-
-def gaps(words: Words) -> list[str]:
-    """The headings under which an answer is missing or words are left to be filled in."""
-    return [gap.label for gap in unfilled(words)]
 
 
 def texts_of(words: Words) -> list[tuple[str, str]]:

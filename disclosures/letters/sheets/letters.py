@@ -16,6 +16,7 @@ from common.wareki import format_date
 from disclosures.letters import drafting, guidance, layout_blanks, offer, scopes
 from disclosures.letters.services import SHEET, open_letter
 from disclosures.letters.subjects import ABOUT
+from disclosures.letters.visit_days import rule_of
 from disclosures.models import Letter, LetterStatus
 from files import issued
 from history.writing import SYSTEM
@@ -42,6 +43,7 @@ def values(letter: Letter) -> Mapping[str, Any]:
     is_issued = letter.status == LetterStatus.ISSUED
     return letter.opened_words | {
         "mark": "" if is_issued else letter.get_status_display(),
+        "date_rule": rule_of(letter, letter.opened_words) if letter.status == LetterStatus.DRAFT else "",
         "number": letter.number,
         "day": format_date(letter.paper_day),
     }

@@ -92,7 +92,7 @@ def burn_copy(document: Document, fingerprint: int, maker: User, report: Callabl
 
 
 @transaction.atomic
-def approve_copy(document: Document, *, digest: str, actor: User, reasons: int | None = None) -> Copy:
+def approve_copy(document: Document, *, digest: str, actor: User, reasons: int) -> Copy:
     """写しの承認 of the very file with this digest, whose page showed so many confirmed findings.
 
     Raises Changed, DomainError.
@@ -105,7 +105,7 @@ def approve_copy(document: Document, *, digest: str, actor: User, reasons: int |
         raise DomainError("自分が作成した写しは承認できません。別の職員に確認を依頼してください。")
     if draft.open_findings:
         raise DomainError(draft.open_findings)
-    if reasons is not None and reasons < len(draft.findings):
+    if reasons < len(draft.findings):
         raise DomainError(
             "表示した後に、照合の指摘が確認済になりました。その理由を確認して、もう一度承認してください。"
         )

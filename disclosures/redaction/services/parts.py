@@ -5,8 +5,9 @@ from django.db import transaction
 
 from disclosures.decisions.services.documents import Held
 from disclosures.models import Document, MarkState, Withholding
-from disclosures.redaction.marks import marks_of, quoted
+from disclosures.redaction.marks import marks_of
 from disclosures.redaction.parts import Part, part_key
+from disclosures.redaction.quotations import HiddenWords
 from disclosures.redaction.services.edits import AlreadyDecided, Edit
 from history.errors import DomainError
 from history.writing import Actor
@@ -66,7 +67,7 @@ def _part(edit: Edit, row: int) -> Part:
 def _checked(edit: Edit, held: Held, old: Part | None) -> tuple[int, dict[str, object]]:
     """The key of what was typed, and the columns that say it."""
     for field, text in (("part", held.part), ("reason", held.reason)):
-        if found := quoted(edit.case, text):
+        if found := HiddenWords(edit.case).in_text(text):
             message = (
                 f"墨塗りした語句（{'、'.join(found)}）は、通知書に記載できません。情報の種類で言い換えてください。"
             )

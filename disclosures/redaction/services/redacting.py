@@ -74,7 +74,7 @@ def read_check(folder: PrivateFolder) -> Check:
     return Check(folder.read_json("name"), findings, folder, copy_pages=folder.read_json("pages") or 0)
 
 
-def flatten_copy(folder: PrivateFolder, *, colour: bool, actor: User, mono: bool = False) -> Job:
+def flatten_copy(folder: PrivateFolder, *, colour: bool, mono: bool, actor: User) -> Job:
     """交付用の写しの作成: begins the job. Raises NotPermitted."""
     rules.require_action(actor, "flatten_copy")
     folder.write_json("pages", 0)  # an earlier copy is no longer the one that was looked at

@@ -120,11 +120,6 @@ def refuse_in_purpose(case: DisclosureRequest, field: str, purpose: str) -> None
         _refuse({field: "理由" if field == REASON else "目的"})
 
 
-def left_in_clear(case: DisclosureRequest, pattern: re.Pattern[str] | None) -> list[str]:
-    """The columns of the request whose trail has a text that `pattern` finds."""
-    return sorted({label for label, text, _ in clear_texts(case) if names_somebody(pattern, text)})
-
-
 def clear_texts(case: DisclosureRequest) -> Iterator[tuple[str, str, bool]]:
     """What stands in the request's trail in clear: label, text, and whether it would be encrypted today."""
     for model in tables():

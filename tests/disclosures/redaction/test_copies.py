@@ -87,7 +87,8 @@ def a_submitted_copy():
 
 
 def approve(document, actor):
-    return copies.approve_copy(document, digest=draft(document).latest.digest, actor=actor)
+    shown = draft(document)
+    return copies.approve_copy(document, digest=shown.latest.digest, reasons=len(shown.findings), actor=actor)
 
 
 def disclosed(document):

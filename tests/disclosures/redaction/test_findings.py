@@ -8,7 +8,8 @@ from django.core.exceptions import ValidationError
 from disclosures.decisions.services.documents import Found
 from disclosures.models import Copy
 from disclosures.redaction.copies import FitCopy, fit_copy
-from disclosures.redaction.marks import content_of, marks_of, quoted
+from disclosures.redaction.marks import content_of, marks_of
+from disclosures.redaction.quotations import HiddenWords
 from disclosures.redaction.search import hits_in
 from disclosures.redaction.services import copies, marks
 from disclosures.redaction.services.findings import confirm_findings
@@ -269,7 +270,7 @@ def test_a_reading_is_withheld_wherever_it_stands_once_its_name_is(built):
                 reject_all(fresh(second), 1)
                 (hide if how == "search" else box_around)(fresh(second), "見本沢千鶴")
             assert (draft(first).copy.state, found(first)) == ("waiting", [("reading", "ﾐﾎﾝｻﾞﾜ･ﾁﾂﾞﾙ")])
-            assert quoted(fresh(first).case, "みほんざわ　ちづる氏の記録")
+            assert HiddenWords(fresh(first).case).in_text("みほんざわ　ちづる氏の記録")
             hide(fresh(first), "見本沢千鶴")
             submitted(fresh(first), maker)
             assert found(first) == []
@@ -367,4 +368,4 @@ def test_a_name_of_one_character_is_compared_and_kept_out_of_the_letter(built):
     check_pages(second)
     submitted(second, maker)
     assert [(one.kind, one.content.after[:4]) for one in draft(second).findings] == [("word", "自治会長")]
-    assert [quoted(second.case, text) for text in ("林氏の発言", "森林と林業の記録")] == [["林"], []]
+    assert [HiddenWords(second.case).in_text(text) for text in ("林氏の発言", "森林と林業の記録")] == [["林"], []]

@@ -97,9 +97,8 @@ def test_a_copy_that_waits_for_its_check_is_not_its_makers_task_for_a_week(built
 
 def test_a_request_does_not_close_over_a_document_whose_copy_never_left(built):
     outcome, office = disclosed(built.first), browser(built.maker)
-    with rolled_back("a program, which names no documents"):
-        executed(outcome, FitCopy(draft(built.first).copy.digest), fee=0)
-        assert left(outcome) == ["文書2"]
+    with refused(ValidationError, match="実施する文書を選択"):
+        executed(outcome, FitCopy(draft(built.first).copy.digest), documents=[])
     page = opened(office, outcome)
     assert proposed(page) == ([built.first.pk], "1", "10")
     both = {"documents": [built.first.pk, built.second.pk], "sheets": "2", "fee": "20"} | PAID

@@ -90,7 +90,9 @@ PAIRS = [
     Pair(
         "approve_copy",
         submitted,
-        lambda w: copies.approve_copy(w.document, digest=records.draft(w.document).latest.digest, actor=w.checker),
+        lambda w: copies.approve_copy(
+            w.document, digest=records.draft(w.document).latest.digest, reasons=0, actor=w.checker
+        ),
         in_turn(give_back, submit),
         stays=SECOND_VERSION | FILE_OF_A_COPY,
     ),

@@ -96,13 +96,13 @@ def notified(w):
     deciding.notify_outcome(w.outcome, notified_on=YESTERDAY, on=DAY, actor=w.office)
 
 
-def execute(w):
-    return steps.executed(w.outcome, on=DAY, actor=w.office, paid_on=DAY)
+def execute(w, **given):
+    return steps.executed(w.outcome, on=DAY, actor=w.office, **given)
 
 
 @start(notified)
 def executed(w):
-    execute(w)
+    execute(w, paid_on=DAY)
 
 
 def apply(w):
@@ -111,7 +111,7 @@ def apply(w):
 
 
 def pay(w):
-    return payments.record_payment(w.outcome, amount=140, paid_on=DAY, on=DAY, actor=w.office)
+    return payments.record_payment(w.outcome, amount=140, paid_on=DAY, seen=0, on=DAY, actor=w.office)
 
 
 @start(notified)
@@ -237,7 +237,13 @@ PAIRS = [
         "ask_request_correction",
         opened,
         lambda w: corrections.ask_request_correction(
-            w.case, text="年度を記載してください。", asked_on=YESTERDAY, due_on=DUE, on=DAY, actor=w.office
+            w.case,
+            text="年度を記載してください。",
+            asked_on=YESTERDAY,
+            due_on=DUE,
+            sends_later=False,
+            on=DAY,
+            actor=w.office,
         ),
         lambda w: corrections.take_back_request_correction(w.result, reason=REASON, actor=w.office),
         stays_again={"RequestCorrection * text=* asked_on=2026-03-01 due_on=2026-03-16": ENCRYPTED_ANEW},
@@ -246,7 +252,14 @@ PAIRS = [
         "extend_request",
         opened,
         lambda w: extending.extend_request(
-            w.case, extended_on=DAY, extension_reason="確認に時間を要する。", lock=w.case.lock, on=DAY, actor=w.office
+            w.case,
+            extended_on=DAY,
+            extension_reason="確認に時間を要する。",
+            lock=w.case.lock,
+            extension_days=30,
+            sends_later=False,
+            on=DAY,
+            actor=w.office,
         ),
         take_back_extension,
     ),
@@ -259,6 +272,7 @@ PAIRS = [
             rest_by=DAY + timedelta(days=120),
             mass_reason="著しく大量である。",
             lock=w.case.lock,
+            sends_later=False,
             on=DAY,
             actor=w.office,
         ),
@@ -268,7 +282,15 @@ PAIRS = [
         "ask_third_party",
         opened,
         lambda w: third_parties.ask_third_party(
-            w.case, document=None, name="架空　次郎", address="", asked_on=DAY, due_on=DUE, on=DAY, actor=w.office
+            w.case,
+            document=None,
+            name="架空　次郎",
+            address="",
+            asked_on=DAY,
+            due_on=DUE,
+            sends_later=False,
+            on=DAY,
+            actor=w.office,
         ),
         lambda w: remove(w.result, "remove_third_party", w),
         stays_again={"ThirdParty * name=* asked_on=2026-03-02 due_on=2026-03-16": ENCRYPTED_ANEW},
@@ -370,7 +392,7 @@ PAIRS = [
         "execute_disclosure",
         notified,
         execute,
-        lambda w: payments.remove_execution(w.result, reason=REASON, actor=w.office),
+        lambda w: payments.remove_execution(w.result, reason=REASON, keeps_payment=False, actor=w.office),
         stays={"Handover gained * execution_id=*": "it is a line of its execution, and counts only with that"},
     ),
     Pair(

@@ -1,0 +1,44 @@
+"""The boxes with which the deciding officer confirms the documents' titles."""
+
+from collections.abc import Iterable
+
+from django import forms
+from django.utils.html import format_html
+
+from disclosures.decisions.titles import title_key
+from disclosures.models import Document
+from disclosures.redaction.quotations import found_names, names_in
+
+_MOST_NAMES = 10
+
+
+class CheckedTitlesField(forms.MultipleChoiceField):
+    """The service says which titles need a tick."""
+
+    def __init__(self) -> None:
+        super().__init__(
+            label="件名に、開示しない情報がないことの確認",
+            required=False,
+            widget=forms.CheckboxSelectMultiple,
+            help_text="件名は、通知書に記載されます。氏名などがあるときは、対象文書の件名を修正します。",
+        )
+
+    def offer(self, documents: Iterable[Document]) -> None:
+        self.choices = [(title_key(document), _label(document)) for document in documents]
+
+    def valid_value(self, value: str) -> bool:
+        """The tick of a title that has been retyped is no error. It just confirms nothing."""
+        return True
+
+
+def _label(document: Document) -> str:
+    title = document.opened("title")
+    notes = []
+    if quoted := names_in(document.case, title):
+        notes.append(f"件名に「{'」「'.join(quoted)}」が含まれています。")
+    if names := found_names(document.case).get(document.pk):
+        rest = len(names) - _MOST_NAMES
+        notes.append(f"原本にある氏名：{'、'.join(names[:_MOST_NAMES])}" + (f"、ほか{rest}件" if rest > 0 else ""))
+    if not notes:
+        return title
+    return format_html('<span>{}<span class="two">{}</span></span>', title, "".join(notes))

@@ -1,0 +1,34 @@
+"""A notice prints a document's title beside what it withholds, so the deciding officer checks each title first."""
+
+from collections.abc import Collection, Iterable
+
+from django.core.exceptions import ValidationError
+
+from disclosures.models import Appeal, Document, OutcomeKind
+from disclosures.redaction.marks import keyed
+
+
+def title_key(document: Document) -> str:
+    """Return what a confirmation names, so that it does not hold for a title that was changed since."""
+    return str(keyed(document.case.key, "title", document.opened("title")))
+
+
+def needs_check(kind: str, *, hides_titles: bool) -> bool:
+    return kind == OutcomeKind.PARTIAL or (kind == OutcomeKind.REFUSED and not hides_titles)
+
+
+def untold_after(appeal: Appeal, documents: Iterable[Document]) -> list[Document]:
+    """Return those documents of a ruling whose titles the overturned decision did not print."""
+    first = appeal.outcome
+    if first is None or first.hides_titles or first.kind == OutcomeKind.EXISTENCE_REFUSED:
+        return list(documents)
+    return [document for document in documents if document.found_after_id]
+
+
+def require_checked(documents: Iterable[Document], checked: Collection[str]) -> None:
+    if any(title_key(document) not in checked for document in documents):
+        message = (
+            "通知書に記載する件名に、開示しない情報がないことを確認して、文書ごとにチェックを入れてください。"
+            "あるときは、対象文書の件名を修正します。"
+        )
+        raise ValidationError({"checked_titles": message})

@@ -1,0 +1,72 @@
+"""The days on which a letter invites the requester to the office, and how they follow the letter's date."""
+
+from collections.abc import Sequence
+from datetime import date, timedelta
+
+from disclosures.deadlines.office_days import OfficeDays
+from disclosures.letters import offer, values, waiting
+from disclosures.letters.drafting import COUNTED_FROM, Words
+from disclosures.letters.told import told_in
+from disclosures.models import ExecutionPolicy, Letter, LetterKind
+
+_RULE = (
+    "書類の日付は、発出する日になります。実施できる日までの日数が足りなくなるときは、"
+    "期間の長さを変えずに繰り下げます。申出の期限も、書類の日付から数え直します。"
+)
+
+
+def granted_day(letter: Letter) -> date | None:
+    """Return the requester's wished day, if this letter grants it."""
+    is_first_notice = letter.kind == LetterKind.DECISION and not letter.follows_ruling
+    if is_first_notice and letter.outcome and letter.outcome.is_as_wished:
+        return letter.case.wished_on
+    return None
+
+
+def rule_of(letter: Letter, words: Words) -> str:
+    """Return what its approver agrees to with the days. It is empty where they never move."""
+    if told_in(words, letter.paper_day).offered_days and not _are_fixed(letter, words):
+        return _RULE
+    return ""
+
+
+def time_to_come(first_day: date, paper_day: date) -> timedelta:
+    """Return what a letter leaves for the post: the time to its first day, but no more than the office's usual."""
+    days = max((first_day - paper_day).days, 0)
+    usual = ExecutionPolicy.objects.values_list("first_day", flat=True).first()
+    return timedelta(days=days if usual is None else min(days, usual))
+
+
+def follow_date(letter: Letter, words: Words, since: date, offered: Sequence[date]) -> None:
+    """Move the days that a draft `offered` while it was dated `since`, as `_RULE` says."""
+    earliest = max(letter.paper_day, waiting.first_day(letter) or date.min)
+    if not offered or _are_fixed(letter, words):
+        first_day = offered[0] if offered else values.day_in(words, "first_day")
+        if first_day and first_day < earliest:
+            _replace(words, "first_day", first_day, earliest)
+        return
+    first_day = offered[0]
+    last_day = offered[-1]
+    earliest = max(earliest, letter.paper_day + time_to_come(first_day, since))
+    if first_day >= earliest or last_day < letter.paper_day:  # days that are over are edited and approved again
+        return
+    office = OfficeDays()
+    new_first = office.open_day(earliest)
+    new_last = office.open_day(last_day + (new_first - first_day))
+    # The period for the 申出 may have drawn the last day out already.
+    _replace(words, "last_day", last_day, max(new_last, values.day_in(words, "last_day") or date.min))
+    _replace(words, "first_day", first_day, new_first)
+
+
+def _are_fixed(letter: Letter, words: Words) -> bool:
+    """The requester counts on a wished day, and on the days of a letter that this one only corrects."""
+    return granted_day(letter) is not None or COUNTED_FROM in words
+
+
+def _replace(words: Words, name: str, old: date, new: date) -> None:
+    if values.is_stored_in(words):
+        values.enter(words, name, new.isoformat())
+        return
+    for section in words["sections"]:
+        if section["key"] == waiting.EXECUTION:
+            section["text"] = offer.with_day(section["text"], name, old, new)

@@ -171,7 +171,7 @@ LISTED = after(
 
 FIRST = object()  # of a list of choices
 ALL_HELD = {"absent_part": "", "absent_reason": ""}
-PARTIAL = {"kind": OutcomeKind.PARTIAL, "part": ""}
+PARTIAL = {"kind": OutcomeKind.PARTIAL, "part": "", "reason": ""}
 HELD = {"is_held": "yes", "absent_reason": ""}
 HELD |= {f"document-{number}-has_withheld": "yes" for number in range(1, 5)}
 HELD |= {f"document-{number}-purpose": "other" for number in range(1, 5)}
@@ -367,8 +367,7 @@ class Walker:
         """The form with a text of its own in each box, today in each required date, and a choice where one is due."""
         values, texts = {}, {}
         for name, value in form.form_values():
-            if not name.endswith("-group"):  # so that every box is filled, though no one choice asks for all
-                values.setdefault(name, []).append(value)
+            values.setdefault(name, []).append(value)
         given = {}
         for one in form.xpath(".//input[@type='radio' or @name='codes'][not(@disabled)] | .//option[@value!='']"):
             box = next(one.iterancestors("select"), one)

@@ -160,6 +160,8 @@ class RowsWidget(forms.Widget):
 
     def value_from_datadict(self, data: Any, files: Any, name: str) -> list[dict[str, str]]:
         """The rows as typed, in their order, without the empty ones: a preview shows them before they are checked."""
+        if not hasattr(data, "getlist"):  # Django lets a form be bound to a plain dict
+            return list(data.get(name) or [])
         cells = [data.getlist(each) for each in self.input_names(name)]
         rows = zip_longest(*cells, fillvalue="")
         names = [column.name for column in self.columns]
@@ -167,7 +169,7 @@ class RowsWidget(forms.Widget):
 
     def value_omitted_from_data(self, data: Any, files: Any, name: str) -> bool:
         """Whether nothing of the table was sent."""
-        return not any(each in data for each in self.input_names(name))
+        return not any(each in data for each in (name, *self.input_names(name)))
 
     def get_context(self, name: str, value: Any, attrs: Any) -> dict[str, Any]:
         """What the template draws."""

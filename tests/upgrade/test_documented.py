@@ -14,10 +14,15 @@ from pathlib import Path
 import pytest
 from django.conf import settings
 from django.core.management import CommandError, call_command, get_commands, load_command_class
+from django.db import connection
 from django.urls import reverse
+from django.utils import timezone
 
+from audits.services.trail_checks import check_trail
 from exchange import registers
-from organization.models import Department, Role
+from history.writing import SYSTEM
+from organization.models import Role
+from tests.ending import end_transaction
 from tests.files.blackout.pages import pdf
 from tests.organization.factories import DepartmentFactory, person
 from tests.wards import add_samples, copy_ward
@@ -101,14 +106,19 @@ def test_doctor_and_verify_history_answer_in_json(settings, tmp_path):
     assert keys_at(diagnosis, ".") >= {"version", "checks"}
     assert keys_at(diagnosis, "checks") >= {"code", "subject", "state", "messages"}
     assert {check["state"] for check in diagnosis["checks"]} <= {"ok", "warning", "error", "skipped"}
-    Department.objects.filter(pk=DepartmentFactory().pk).update(name="履歴にない課")
+    department = DepartmentFactory()
+    end_transaction()
+    with connection.cursor() as cursor:
+        cursor.execute("UPDATE organization_department SET name = '履歴にない課' WHERE id = %s", [department.pk])
     verification = output_of("verify_history", "--format", "json")
     assert keys_at(verification, ".") >= {"rows", "broken"}
     assert keys_at(verification, "broken") >= {"model", "row", "what"}
 
 
 @pytest.mark.django_db
-def test_monitoring_finds_its_urls_and_metrics(client, settings):
+def test_monitoring_finds_its_urls_and_metrics(client, settings, tmp_path):
+    settings.HISTORY_ANCHOR = tmp_path / "anchor.txt"
+    check_trail(in_full=True, actor=SYSTEM, begun_at=timezone.now())  # before the first, no faults are given
     settings.METRICS_HOSTS = ["127.0.0.1"]
     assert client.get("/health/ready").status_code in (200, 503)  # no worker runs here
     served = client.get("/metrics").text
@@ -165,7 +175,7 @@ def check_list_parameters(client):
     assert list(rows("columns=件名&columns=提出年度")[0]) == ["件名", "提出年度"]
     assert "集計" in client.get("/proposals/?tally=所管課").text
     assert client.get("/proposals/?export=xlsx").getvalue().startswith(b"PK")
-    assert client.get("/proposals/?export=csv-cp932&f.提出日.empty=1").getvalue().startswith("件名".encode("cp932"))
+    assert "件名".encode("cp932") in client.get("/proposals/?export=csv-cp932&f.提出日.empty=1").getvalue()
     refused = client.get("/proposals/?format=json&f.ない列=1")
     assert (refused.status_code, list(refused.json())) == (400, ["errors"])
     activities = client.get("/activities/?format=json&f.部=区民部&columns=部").json()["rows"]

@@ -60,7 +60,7 @@ class DecisionForm(StepForm):
     """決裁 and 差戻し share one page."""
 
     reason = forms.CharField(label="コメント", required=False, widget=area(4), validators=[reason_text])
-    seen = forms.CharField(required=False, widget=forms.HiddenInput)
+    seen = forms.CharField(widget=forms.HiddenInput)
     optional_notes = {"reason": "差戻しの場合は必須"}
 
 

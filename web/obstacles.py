@@ -33,8 +33,3 @@ class Obstacle:
     def in_field(cls, field: str, label: str, words: str, code: str = "") -> Self:
         """One that is corrected in a field of an editor."""
         return cls(words, field=field, label=label, code=code)
-
-    @property
-    def why(self) -> str:
-        """The released name of `words` in the result of an incident paper's `missing_parts`."""
-        return self.words

@@ -32,6 +32,8 @@ from disclosures.models import (
     RequesterKind,
 )
 from disclosures.requesters.services.people import Proof, look_at_requester
+from dispatches.models import Way
+from dispatches.services.issues import Particulars
 from files.forms import Upload
 from history.writing import SYSTEM
 from home.demo.registers import PROTECTION
@@ -39,7 +41,7 @@ from incidents.cases.figures import parse
 from incidents.cases.services import reporting
 from incidents.duties.services import duties
 from incidents.duties.standing import duties_of
-from incidents.models import DutyReply, Incident, IncidentKind, Publication, Recipient, StatementKind
+from incidents.models import DutyReply, Incident, IncidentKind, Publication, Reach, Recipient, StatementKind
 from incidents.publication.services import publishing
 from incidents.publication.wording import public_words
 from incidents.statements import services as statements
@@ -162,7 +164,8 @@ def _send_statement(incident: Incident, kind: str, law: str, day: date) -> None:
         actor=SYSTEM,
         number=_NUMBER,
     )
-    statements.issue_statement(paper, issued_on=day, lock=paper.lock, on=day, actor=SYSTEM)
+    posted = Particulars(sent_on=day, way=Way.LETTER)
+    statements.issue_statement(paper, lock=paper.lock, reach=Reach.OWED, particulars=posted, on=day, actor=SYSTEM)
 
 
 def reported_proposal(department: Department, day: date) -> Proposal:

@@ -59,8 +59,3 @@ def drop_orphan(kind: PaperKind, key: int) -> None:
         if hasattr(row, "drop_reason"):
             row.drop_reason = REASON
         row.save_as(SYSTEM, action=ACTION, reason=REASON)
-
-
-def has_ended(kind: str, row: Model) -> bool:
-    """Whether a draft was dropped here. Programs that go on to drop it themselves, as they had to, are not refused."""
-    return bool(kinds.get(kind).model.history.filter(id=row.pk, action=ACTION).exists())

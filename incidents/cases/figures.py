@@ -31,7 +31,6 @@ _AT_MOST = "最大で?も?|多く[とて]も"
 _BEFORE = re.compile(
     rf"(?:合?計(?=延べ?|最大|約|およそ|\Z))?(?P<what>[^+.\-]*?)(?P<gross>延べ?)?(?P<most>{_AT_MOST})?(?P<about>{_ABOUT})?"
 )
-_QUALIFIER = re.compile(rf"(?:{counts.QUALIFIER})(?=:?\Z)")
 _AFTER = re.compile(
     r"(?P<unit>[^\W\d_]*?)(?P<per>分)?(?:(?P<least>以上)|(?P<most>以下|以内|の一部)|(?P<about>程度|ほど|前後))?"
 )
@@ -78,23 +77,6 @@ def read(text: str, unit: str = "") -> Read[list[Figure]]:
     captions = [line for line in texts if not re.search(r"\d", line) and not _UNKNOWN.search(counts.folded(line))]
     lines = [Read([], line) if line in captions and captions != texts else _read_line(line, unit) for line in texts]
     return Read([one for line in lines for one in line.value], joined(*(line.unused for line in lines)))
-
-
-def read_whole(text: str, stored: str = "") -> list[Figure]:
-    """`read` for a program's POST, which drops nothing: ValueError says what to send. A `stored` line may stay."""
-    try:
-        found = parse(text)
-    except ValueError:
-        found, unused = read(text)
-        entered = "、".join(map(words, found))
-        raise ValueError(f"「{unused}」は保存できません。「{entered}」のように入力してください。") from None
-    for one in found:
-        if (word := _QUALIFIER.search(one.of_what)) and words(one) not in stored.splitlines():
-            raise ValueError(
-                f"数の前の「{word[0]}」は読み取れません。"
-                "概数は「約2名分」、下限は「2名分以上」、上限は「最大2名分」のように入力してください。"
-            )
-    return found
 
 
 def _read_line(line: str, unit: str) -> Read[list[Figure]]:

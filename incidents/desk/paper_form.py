@@ -81,7 +81,7 @@ def completed(statement: Statement, typed: Mapping[str, Any]) -> tuple[Statement
         facts = replace(facts, measure_days={**facts.measure_days, **dict.fromkeys(typed_measures, due_on)})
     if counts := typed.get("counts"):
         affected = [Quantity(**figure._asdict()) for figure in counts.affected]
-        handled = [Quantity(**figure._asdict()) for figure in counts.handled or ()]
+        handled = [Quantity(**figure._asdict()) for figure in counts.handled]
         figures: dict[str, list[str]] = {Counted.AFFECTED: count_words(affected), Counted.HANDLED: count_words(handled)}
         facts = replace(facts, counts=affected, figures=figures)
         told["persons"] = ""

@@ -9,7 +9,7 @@ from exchange.lives import ACTION
 from history.bulk import create_all_as
 from history.writing import Actor
 from incidents.cases.figures import Figure
-from incidents.cases.services.items import count_item_change
+from incidents.cases.services.items import ItemChange, count_item_change
 from incidents.cases.services.rows import count, name_departments
 from incidents.cases.sharing import Shared
 from incidents.models import CauseCertainty, Counted, Incident, IncidentDepartment, IncidentStatus, Quantity
@@ -81,7 +81,8 @@ def correct(
     incident.check_lock(incident.lock)
     stored = Incident.objects.get(pk=incident.pk)
     before = present_facts(stored) if is_published(incident) else None
-    count_item_change(incident, stored.data_items)
+    # A file cannot say what its change did, so the duties are judged again.
+    count_item_change(incident, stored.data_items, ItemChange.ADDED)
     shares = name_departments(incident, shared, actor, ACTION, reason)
     if not Incident.history.filter(id=incident.pk, action="report_incident").exists():
         incident.department = shares[0].department

@@ -41,10 +41,10 @@ def settle_incident(
     *,
     publication: str,
     public_summary: str,
+    cause: str,
     lock: int,
     on: date,
     actor: Actor,
-    cause: str = "",
     names_checked: bool = False,
     measures: str = "",
     due_on: date | None = None,
@@ -63,7 +63,7 @@ def settle_incident(
     if publication != way_by_policy(on):
         raise OtherPolicy
     incident = settle_duties(incident, facts={}, replies={}, lock=lock, on=on, actor=actor)
-    if cause and cause != incident.cause:
+    if cause != incident.cause:
         incident = incident.store_as(actor, action="edit_incident", cause=cause)
     if incident.status == IncidentStatus.REPORTED:
         incident = accept_incident(incident, actor=actor)

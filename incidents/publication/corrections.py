@@ -69,14 +69,13 @@ def doubtful_facts(before: Mapping[str, object], now: Mapping[str, object]) -> d
     return doubtful
 
 
-def review_summary(incident: Incident, page: dict[str, str], before: Mapping[str, object], holds: bool | None) -> None:
+def review_summary(incident: Incident, page: dict[str, str], before: Mapping[str, object], holds: bool) -> None:
     """Note whether the summary of a published incident still `holds` after an edit; unsaved.
 
-    `page` and `before` are its `present_facts` and `summary_facts` before the edit. Without an answer a recovery is
-    progress, and a My Number that is ruled out is a correction.
+    `page` and `before` are its `present_facts` and `summary_facts` before the edit.
     """
     doubtful = doubtful_facts(before, summary_facts(incident))
-    if doubtful and (holds is False or (holds is None and "has_my_number" in doubtful)):
+    if doubtful and not holds:
         published: Mapping[str, Any] = incident.published_facts or page
         incident.published_facts = {**published, _STATED: doubtful | published.get(_STATED, {})}
     elif _STATED in (incident.published_facts or {}):  # the edit may have been taken back

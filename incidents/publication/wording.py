@@ -75,7 +75,7 @@ def department_name(incident: Incident) -> str:
 
 
 def proposed_summary(incident: Incident) -> str:
-    """It hardly says what happened, so no page offers it; it stands in where a program has written none."""
+    """It hardly says what happened, so no page offers it; it stands in until the office has written one."""
     who = localize("区") if incident.actor == ActorKind.WARD else incident.get_actor_display()
     medium = f"を含む{MEDIA[incident.channel]}" if incident.channel in MEDIA else ""
     what = f"{who}の事務において、個人情報{medium}に係る事故（{incident.kind.name}）が発生しました。"

@@ -10,9 +10,7 @@ from django.utils import timezone
 from common.repeated_reads import read_once, reading_once
 from common.wareki import PartialDate, format_date
 from dispatches import kinds, register
-from history import facts as stored_facts
 from history.errors import DomainError
-from history.facts import ChangedFact
 from incidents.audiences import sequels
 from incidents.duties import owed_laws
 from incidents.duties.scope import read_scope
@@ -100,13 +98,6 @@ class WrongIssueDay(DomainError):
     def __init__(self, known: PartialDate, on: date) -> None:
         first = f"発覚日（{known.text}）から" if known else ""
         super().__init__(f"発出日は、{first}本日（{format_date(on)}）までの日にしてください。")
-
-
-class FactsChanged(stored_facts.FactsChanged):
-    """Under its released name and parameter."""
-
-    def __init__(self, sections: Sequence[StatementSection | ChangedFact]) -> None:
-        super().__init__(one if isinstance(one, ChangedFact) else ChangedFact(str(one)) for one in sections)
 
 
 class WrongPaperDay(DomainError):

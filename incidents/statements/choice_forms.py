@@ -24,8 +24,6 @@ _RESPONSES = "more_responses"
 
 
 class ChoicesForm(OfferedLinesForm):
-    """A POST without these fields chooses nothing."""
-
     statement: Statement
     choice_names: Sequence[str] = ()
     line_names: Sequence[str] = ()
@@ -46,7 +44,7 @@ class ChoicesForm(OfferedLinesForm):
         self.choice_names = [name for name in self.fields if name not in before]
 
     def choose_text(self, section: StatementSection) -> bool:
-        """Offer 報告種別 or 公表 as a choice, if this section is one. A program may still send any text."""
+        """Offer 報告種別 or 公表 as a choice, if this section is one."""
         texts = {"report_type": REPORT_TYPES.get(self.statement.kind), "publication": PUBLICATIONS}.get(section.key)
         if not (texts and self.statement.law) or "\n" in section.text:
             return False
@@ -58,8 +56,7 @@ class ChoicesForm(OfferedLinesForm):
         options = [(text, text) for text in dict.fromkeys([*stored, *others])]
         if not section.text:
             options.insert(0, ("", "選択してください"))
-        widget = forms.Select(choices=options)
-        self.fields[f"text_{section.key}"] = forms.CharField(label=section.heading, required=False, widget=widget)
+        self.fields[f"text_{section.key}"] = forms.ChoiceField(label=section.heading, choices=options, required=False)
         return True
 
     def _offer_changes(self, keys: set[str]) -> None:
@@ -73,6 +70,7 @@ class ChoicesForm(OfferedLinesForm):
             required=False,
             widget=forms.CheckboxSelectMultiple(attrs={"class": "boxes-v"}),
         )
+        # The facts can change after the page was opened. Rows that it did not show must not count as declined.
         self.fields[_CHANGES] = ask(field, required=False)
         self.move_field(_CHANGES, after=f"text_{OWN_WORDS}")
 
@@ -81,7 +79,7 @@ class ChoicesForm(OfferedLinesForm):
             if key in unknown:
                 is_marked = self.statement.incident.is_investigated(key)
                 field = forms.BooleanField(label=f"{label}は「調査中」と記載する", required=False, initial=is_marked)
-                self.fields[f"investigated_{key}"] = ask(field, required=False)
+                self.fields[f"investigated_{key}"] = field
                 self.move_field(f"investigated_{key}", after=f"text_{key}")
 
     def _offer_lines(self) -> list[str]:
@@ -117,7 +115,7 @@ class ChoicesForm(OfferedLinesForm):
         marks = {key: f"investigated_{key}" for key in INVESTIGABLE}
         has_ticks = _CHANGES in given and was_asked(self, _CHANGES)
         return choices.Choices(
-            investigated={key: given[name] for key, name in marks.items() if name in given and was_asked(self, name)},
+            investigated={key: given[name] for key, name in marks.items() if name in given},
             change_rows={row.key: row.key in given[_CHANGES] for row in self.changes if has_ticks},
             lines=self._lines("line_"),
             tellings=self._lines("telling_"),
@@ -125,5 +123,6 @@ class ChoicesForm(OfferedLinesForm):
         )
 
     def _lines(self, prefix: str) -> dict[int, str]:
+        """Leave out a line that was added after the page was opened, so that it is offered again."""
         sent = [name for name in self.line_names if name in self.data and name in self.cleaned_data]
         return {int(name.removeprefix(prefix)): self.confirmed_line(name) for name in sent if name.startswith(prefix)}

@@ -52,7 +52,7 @@ _FILLERS = frozenset(  # released
     }
 )
 _NOTHING = frozenset({"なし", "特になし", "該当なし"})
-# Earlier releases served these in place of a blank, and a program may send them back.
+# Earlier releases served these in place of a blank, and their drafts still hold them.
 SERVED_GAPS = ("原因は、調査中です。", "再発防止策は、検討中です。")
 _ENDINGS = re.compile("(?:です|である|でした|となっています)$")
 

@@ -50,10 +50,10 @@ EVENTS, MEASURES = ("events", "course"), ("measures", "after")
 
 @dataclass(frozen=True)
 class Counts:
-    """The figures that were entered into a draft. `handled` None: they stay as they are."""
+    """The figures that were entered into a draft."""
 
     affected: Sequence[figures.Figure]
-    handled: Sequence[figures.Figure] | None = None
+    handled: Sequence[figures.Figure]
 
 
 def unknown_facts(statement: Statement) -> set[str]:
@@ -94,7 +94,7 @@ def typed_facts(statement: Statement, texts: Mapping[str, str], secondary_damage
         told["secondary_damage"] = texts.get("secondary_damage", "")
     facts = {key: told[key] for key in sorted(unknown_facts(statement) & told.keys())}
     if statement.incident.publication in PUBLISHING:  # a name for the public is confirmed on the case's own form
-        facts = {key: text for key, text in facts.items() if key not in ("cause", "persons") or not names_in(text)}
+        facts = {key: text for key, text in facts.items() if key != "cause" or not names_in(text)}
     return facts
 
 
@@ -249,8 +249,6 @@ def store_facts(
     columns = {**(values or {}), **columns_of(facts, secondary_damage)}
     if "discovered" in facts:
         columns["noticed_on"] = _noticed_on(incident, facts["discovered"], on)
-    if "persons" in facts:  # as a program sends it
-        counts = Counts(_figures(facts["persons"]))
     if columns or counts:
         try:
             incident = edit_incident(
@@ -321,10 +319,3 @@ def _noticed_on(incident: Incident, text: str, on: date) -> PartialDate:
         words = f"発覚日は、事故を報告した日（{format_date(last)}）までの日にしてください。"
         raise ValidationError({"text_discovered": words})
     return day
-
-
-def _figures(text: str) -> list[figures.Figure]:
-    try:
-        return figures.read_whole(text)
-    except ValueError as refusal:
-        raise ValidationError({"text_persons": str(refusal)}) from None

@@ -5,10 +5,11 @@ from incidents.models import Statement
 from incidents.statements.recipients import checked_reach
 
 
-def addressed_by(notice: Statement, recipients: int | None, reach: str = "") -> dict[str, object]:
+def addressed_by(notice: Statement, recipients: int | None, reach: str) -> dict[str, object]:
     """Return its `coverage`: the group, and the number unless it goes to all."""
     counted = persons_of(notice.incident.quantities.filter(is_removed=False))
     reach = checked_reach(notice, reach, recipients)
     least = counted.least or counted.most if counted else None  # an upper bound has no least
-    is_for_all = not reach and least and recipients and recipients >= least  # as a released call means it
+    # Only the correction of an earlier release's notice has no group.
+    is_for_all = not reach and least and recipients and recipients >= least
     return {"reach": reach, "recipients": None if is_for_all else recipients or None}

@@ -12,7 +12,7 @@ from dispatches.services import approvals, issues
 from dispatches.services.rows import describe, of_draft, save
 from history.writing import Actor
 from incidents.cases.services.rows import locked
-from incidents.models import Incident, Statement, StatementKind, StatementStatus
+from incidents.models import Incident, Statement, StatementStatus
 from incidents.statements import services
 from incidents.statements.checks import known_day, require_same_sections
 from organization import rules
@@ -24,13 +24,13 @@ _ACTION = "edit_statement"
 def begin_left_report(
     incident: Incident,
     *,
+    kind: str,
     law: str,
     sent_on: date,
     means: str,
     token: UUID,
     on: date,
     actor: Actor,
-    kind: str = StatementKind.PROMPT,
 ) -> Statement:
     """Return the report's draft, a new one if there is none, as of `sent_on`."""
     incident = locked(incident, actor, "draft_statement")

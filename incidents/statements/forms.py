@@ -13,7 +13,7 @@ from common.values.dates import Side
 from common.wareki import format_date
 from incidents.cases.forms.counts import CountForm
 from incidents.cases.forms.facts import NOT_KNOWN
-from incidents.cases.forms.items import ANSWER, MARKER, ItemsForm
+from incidents.cases.forms.items import ANSWER, ItemsForm
 from incidents.ditto import is_ditto
 from incidents.duties import owed_laws
 from incidents.duties.scope import read_scope
@@ -170,11 +170,11 @@ class StatementForm(OpenItemsForm):
         return shown
 
     def arguments(self) -> dict[str, Any]:
-        """The service's arguments; what was not sent at all stays as it is."""
+        """The service's arguments. A section that the layout gained after the page was opened keeps its text."""
         given = self.cleaned_data
         keys = [key for key in self.keys if f"text_{key}" in self.data]
         words = {key: Words(given[f"heading_{key}"], clean(given[f"text_{key}"])) for key in keys}
-        sent = [name for name in ("number", "seal") if name in given and name in self.data]
+        sent = [name for name in ("number", "seal") if name in given]
         head = {name: given[name] for name in ("title", "issuer", "paper_day", "lock", *sent)}
         return head | {"words": words, "follow_ups": self.follow_ups()}
 
@@ -219,7 +219,7 @@ class CompleteStatementForm(ItemsForm, CountForm, OpenItemsForm, ChoicesForm):
         known = self._offer_account({section.key for section in sections})
         self.ask_item_change(statement.incident, "fact_data_items")
         is_withdrawal = statement.incident.status == IncidentStatus.CANCELLED
-        if not is_withdrawal or DAY in self.data or any(row.follow_up_on for row in sections):
+        if not is_withdrawal or any(row.follow_up_on for row in sections):
             self.ask_open_items(statement.kind, sections)
         asked = {name.removeprefix("text_") for name in self.fields if name.startswith("text_") or name == "persons"}
         answered = [row.key for row in sections if not (row.follow_up_on or row.key in asked)]
@@ -253,7 +253,7 @@ class CompleteStatementForm(ItemsForm, CountForm, OpenItemsForm, ChoicesForm):
             is_plan = key == "person_response" and is_open
             if is_own or is_plan or self.choose_text(section):
                 first.add(f"text_{key}")
-            if is_asked and key == "persons" and is_fact and "text_persons" not in self.data:
+            if is_asked and key == "persons" and is_fact:
                 self._ask_persons()
                 if section.follow_up_on or statement.kind != StatementKind.PROMPT:
                     first.add("persons")
@@ -323,7 +323,7 @@ class CompleteStatementForm(ItemsForm, CountForm, OpenItemsForm, ChoicesForm):
         return event_lines(self.cleaned_data["more_events"], self.statement.incident)
 
     def clean(self) -> dict[str, Any]:
-        """An unreadable line of the course of events, and measures without a day. A released POST sends no day."""
+        """An unreadable line of the course of events, and measures without a day."""
         given = super().clean()
         names = [name for figure in given.get("quantities", ()) for name in names_in(figure.of_what)]
         if names and self.statement.incident.publication in PUBLISHING:
@@ -331,7 +331,7 @@ class CompleteStatementForm(ItemsForm, CountForm, OpenItemsForm, ChoicesForm):
         if (done_on := given.get("measures_done_on")) and done_on > timezone.localdate():
             self.add_error("measures_done_on", "完了日が未来の日付です。未実施の場合は、実施期限に入力してください。")
         is_dated = done_on or given.get("open_measures")
-        if "measures_due_on" in self.data and "measures_due_on" in given and not is_dated:
+        if "measures_due_on" in given and not is_dated:
             typed = "\n".join(self.cleaned_data.get(f"text_{key}", "") for key in MEASURES)
             day, occurred_on = self.cleaned_data["measures_due_on"], self.statement.incident.occurred_on.start
             if states_a_fact("\n".join(measure_lines(typed))) and not (day and day >= (occurred_on or day)):
@@ -394,7 +394,7 @@ class CompleteStatementForm(ItemsForm, CountForm, OpenItemsForm, ChoicesForm):
         hint = _HELP.get(section.key) or _HINTS.get(Style(section.style), "")
         if is_fact:
             hint = f"{_FACT_HELP.get(section.key) or _HELP.get(section.key, '')}"
-            is_public = section.key in ("cause", "persons") and is_published(self.statement.incident)
+            is_public = section.key == "cause" and is_published(self.statement.incident)
             hint += "公表内容の訂正が必要になります。" if is_public else ""
         if is_fact and section.key in MEASURES and "再発防止" not in name:  # a letter heads them 今後の対応
             name = f"再発防止策（{name}）"
@@ -439,8 +439,8 @@ class CompleteStatementForm(ItemsForm, CountForm, OpenItemsForm, ChoicesForm):
         return cause
 
     def arguments(self) -> dict[str, Any]:
-        """The service's arguments; what was not sent at all stays as it is."""
-        apart = {*self.count_names, "quantities", "handled", MARKER, *self.choice_names}
+        """The service's arguments. A gap that opened after the page was served has no field there, and stays."""
+        apart = {*self.count_names, "quantities", "handled", *self.choice_names}
         given = {name: value for name, value in self.cleaned_data.items() if name in self.data and name not in apart}
         if self.has_new_counts:
             given["counts"] = Counts(self.cleaned_data["quantities"], self.cleaned_data["handled"])

@@ -3,20 +3,17 @@
 from typing import Any
 
 from django import forms
-from django.utils import timezone
 
-from common.wareki import format_date
 from incidents.duties.forms.tellings import MOST_PERSONS
 from incidents.models import LEAK_REPORTS, Reach, Statement
 from incidents.statements.paper_kind import RECIPIENTS
 from incidents.statements.recipients import notice_recipients
-from web.forms import CaseForm, day_box
+from web.forms import CaseForm
 
 
 class IssueForm(CaseForm):
     """書類の発出."""
 
-    issued_on = day_box("発出日")
     allow_missing = forms.BooleanField(
         label="外字・未対応文字を〓で印刷する",
         required=False,
@@ -45,7 +42,7 @@ class IssueForm(CaseForm):
             self.fields["reach"] = forms.ChoiceField(
                 label="通知の相手",
                 choices=[choice for choice in Reach.choices if choice[0] not in unoffered],
-                required=False,
+                required=bool(reach),  # a correction goes to those who had the paper
                 initial=reach,
                 widget=forms.RadioSelect if reach and (groups.reached or groups.gap) else forms.HiddenInput,
                 help_text=f"{groups}通知済みの本人に再度送る場合は、通知した人数は増えません。",
@@ -62,4 +59,4 @@ class IssueForm(CaseForm):
     @classmethod
     def of(cls, statement: Statement) -> dict[str, Any]:
         """What the boxes show when the page opens."""
-        return {"issued_on": format_date(timezone.localdate()), "lock": statement.lock}
+        return {"lock": statement.lock}

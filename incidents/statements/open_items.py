@@ -35,8 +35,8 @@ class OpenItemsForm(CaseForm):
             self.order_fields(order)
 
     def follow_ups(self) -> dict[str, date | None]:
-        """By key of section. A released POST sends no day, and changes none."""
-        ticks = [name for name in self.fields if name.startswith("open_") and DAY in self.data]
+        """By key of section."""
+        ticks = [name for name in self.fields if name.startswith("open_")]
         given = self.cleaned_data
         return {name.removeprefix("open_"): given.get(DAY) if given.get(name) else None for name in ticks}
 

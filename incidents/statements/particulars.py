@@ -102,5 +102,5 @@ def may_have_leaked(incident: Incident) -> bool:
 
 
 def warns_of_fraud(incident: Incident) -> bool:
-    """Return the office's choice. Where nobody was asked, as by a program, a possible leak has the warning."""
+    """Return the office's choice. Where none is stored, a possible leak has the warning."""
     return may_have_leaked(incident) if incident.warns_of_fraud is None else incident.warns_of_fraud

@@ -38,10 +38,12 @@ def _sequel_readers(incident: Incident) -> int:
 
 
 def checked_reach(statement: Statement, reach: str, persons: int | None) -> str:
-    """What a notice is issued with. Raises ValidationError for more persons than the group has."""
+    """What a notice is issued with. Raises ValidationError without a group, or for more persons than it has."""
     if replaced := _replaced(statement):
         reach = (Statement.objects.get(pk=replaced.row).coverage or {}).get("reach", "")
         return Reach.TOLD if reach and replaced.sent_on else reach
+    if not reach:
+        raise ValidationError({"reach": "通知の相手を選択してください。"})
     if why := duties_of(statement.incident, timezone.localdate()).notice.groups.why_not(reach, persons):
         raise ValidationError({"persons": why})
     return reach

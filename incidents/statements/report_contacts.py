@@ -129,7 +129,7 @@ def is_left_report(report: Statement) -> bool:
 def departure_options(report: Statement, particulars: Particulars) -> dict[str, object]:
     """Return what the Dispatch of a report that is entered as having left keeps beyond its issue."""
     day = particulars.sent_on
-    if report.kind not in LEAK_REPORTS or day is None or day != particulars.paper_day:
+    if report.kind not in LEAK_REPORTS or day is None:
         return {}
     options: dict[str, object] = {"sent_on": str(day)}
     if contact := contact_for(report, day, is_left=True):

@@ -11,16 +11,15 @@ from django.db import transaction
 from django.db.models import Model
 
 from common.wareki import format_date
-from dispatches import errors, kinds
+from dispatches import kinds
 from dispatches.models import Dispatch
 from dispatches.services import approvals, issues
 from dispatches.services.issues import NO_PARTICULARS, Particulars
 from dispatches.services.rows import of_draft
 from files import issued
 from files import services as files
-from history import facts as stored_facts
 from history.errors import DomainError
-from history.facts import ChangedFact, changes
+from history.facts import ChangedFact, FactsChanged, changes
 from history.once import once, sent_before
 from history.writing import Actor
 from incidents.audiences import sequels
@@ -42,14 +41,11 @@ from incidents.publication.services.publishing import require_not_held
 from incidents.statements import form_items
 from incidents.statements.changes import DATE_SECTION, changes_of, facts_day, head_facts
 from incidents.statements.checks import (
-    FactsChanged,
-    WrongIssueDay,
     WrongPaperDay,
     behind_the_facts,
     drafted_from,
     drafted_now,
     has_letterhead,
-    known_day,
     later_sections,
     require_fit,
     require_joinable,
@@ -85,13 +81,6 @@ class Words(NamedTuple):
 
     heading: str
     text: str
-
-
-class NoLongerDraft(errors.NoLongerDraft):
-    """Under its released name and parameter."""
-
-    def __init__(self, statement: Statement) -> None:
-        super().__init__(statement)
 
 
 class NoSuchSection(DomainError):
@@ -286,7 +275,7 @@ def set_day(row: Statement, day: date) -> None:
     """For `issues.issue`; unsaved. Raises OtherLayout, and DomainError where the facts of `day` are others."""
     require_same_sections(row, day)
     if found := _changes(row, day):
-        raise stored_facts.FactsChanged(found, f"「編集」で、書類の日付を{format_date(day)}に改めてください。")
+        raise FactsChanged(found, f"「編集」で、書類の日付を{format_date(day)}に改めてください。")
     row.paper_day = day
 
 
@@ -302,14 +291,11 @@ def _changes(row: Statement, day: date) -> list[ChangedFact]:
 def issue_statement(
     statement: Statement,
     *,
-    issued_on: date,
     lock: int,
     on: date,
     actor: Actor,
     allow_missing: bool = False,
-    facts_checked: bool = False,
     records_telling: bool = False,
-    means: str = "",
     persons: int | None = None,
     particulars: Particulars = NO_PARTICULARS,
     reach: str = "",
@@ -318,21 +304,20 @@ def issue_statement(
 ) -> Statement:
     """書類の発出: the sheet as it stands is kept as PDF and never changes again; `on` is today.
 
-    `facts_checked`: facts that changed since it was drafted are taken first. `records_telling`: the recipient of a
-    速報, 確報 or 本人通知 is listed once it is sent; `persons` of them by `means`. Raises NoLongerDraft, StaleEdit,
-    WrongIssueDay, WrongPaperDay, NotOwed, NotJoinable, Incomplete, Unfilled, PartsMissing, NamesStaff, FactsChanged,
-    HeadsUndecided, NotApproved, MissingGlyphs, ValidationError (more `persons` than the group `reach` has).
-    An approved paper is dated when it leaves.
+    `records_telling`: the recipient of a 速報, 確報 or 本人通知 is listed once it is sent. A 本人通知 goes to `persons`
+    of the group `reach`. Raises NoLongerDraft, StaleEdit, WrongPaperDay, NotOwed, NotJoinable, Incomplete, Unfilled,
+    PartsMissing, NamesStaff, FactsChanged, HeadsUndecided, NotApproved, MissingGlyphs, and ValidationError for an
+    impossible day or more `persons` than the group has.
     """
     row = _locked(statement, actor, "issue_statement")
     row.check_lock(lock)
-    if facts_checked:
-        row = refresh_statement(row, on=on, actor=actor)
-    _require_fit(row, issued_on, on)
-    _require_nothing_later(row, particulars.paper_day, on)
+    _require_fit(row, on)
+    _require_nothing_later(row, particulars.sent_on, on)
     if row.kind == StatementKind.NOTICE:
         row.coverage = addressed_by(row, persons, reach)
-    particulars, drafted_day = replace(particulars, way=particulars.way or means), row.paper_day
+    drafted_day = row.paper_day
+    issued_on = particulars.sent_on or on
+    particulars = replace(particulars, paper_day=issued_on, sends_later=not particulars.sent_on)
     departure = departure_options(row, particulars)
     with issues.issue(
         row.PAPER_KIND, row, issued_on=issued_on, on=on, actor=actor, particulars=particulars
@@ -346,7 +331,6 @@ def issue_statement(
             take_sections(row, actor, "issue_statement", only=DATE_SECTION)
         for section in (part for part in row.sections.all() if part.is_left_out and not part.is_removed):
             section.store_as(actor, action="issue_statement", is_removed=True)
-        issued_on = dispatch.issued_on or issued_on
         row.status, row.issued_on = StatementStatus.ISSUED, issued_on
         with imprint.using(author=organ_name(form_items.sender(row))):
             pdf = output.print_rows(sheets.get(code_of(row)), [row], today=issued_on, allow_missing=allow_missing)
@@ -370,21 +354,18 @@ def _require_nothing_later(row: Statement, left_on: date | None, on: date) -> No
 def require_ready(statement: Statement, on: date, actor: Actor) -> None:
     """Raise as `issue_statement` would today, or on the later day that the paper bears."""
     day = max(on, statement.paper_day)
-    _require_fit(_locked(statement, actor, "issue_statement"), day, day)
+    _require_fit(_locked(statement, actor, "issue_statement"), day)
 
 
-def _require_fit(row: Statement, issued_on: date, on: date) -> None:
+def _require_fit(row: Statement, on: date) -> None:
     require_not_held(row)
-    known = known_day(row.incident)
-    if issued_on > on or (known.start and issued_on < known.start):
-        raise WrongIssueDay(known, on)
     row.is_voluntary = require_owed(row.incident, row.kind, row.law, is_voluntary=row.is_voluntary)
     incidents = incidents_of(row)
     require_joinable(row.kind, incidents[1:])
     for incident in incidents:
         require_known(incident, row.paper_day)
-    if row.paper_day > issued_on:
-        raise WrongPaperDay(f"発出日（{format_date(issued_on)}）まで")
+    if row.paper_day > on:
+        raise WrongPaperDay(f"発出日（{format_date(on)}）まで")
     require_fit(row)
     if refusal := undecided_heads(row, on):
         raise refusal
@@ -453,6 +434,6 @@ def _locked(statement: Statement, actor: Actor, action: str) -> Statement:
     """The draft, held until the end of the transaction, with its case."""
     row = Statement.objects.select_for_update(of=("self",)).select_related("incident").get(pk=statement.pk)
     rules.require(actor, action, row.incident)
-    issues.require_draft(row, NoLongerDraft)
+    issues.require_draft(row)
     give_key(row)  # a draft of an earlier release is encrypted from now on
     return row

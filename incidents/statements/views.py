@@ -14,7 +14,7 @@ from django.utils.functional import cached_property
 from django.views.decorators.cache import cache_control
 from django.views.decorators.http import require_GET
 
-from common.explicit_answers import ask, was_asked, yes_or_no
+from common.explicit_answers import ask, yes_or_no
 from common.repeated_reads import shares_reads
 from common.views import go_to
 from dispatches.forms import ISSUING, LEFT
@@ -246,13 +246,12 @@ class EditStatementView(StatementView, ServiceFormView):
 
     def get_form(self, form_class: Any = None) -> Any:
         form = super().get_form(form_class)
-        ask(form.fields["paper_day"], required=False)
         show_last_number(form, "number", STATEMENTS, self.object)
         return form
 
     def validate(self, form: Any) -> bool:
-        """A past date would give way to the day of issue unnoticed. A released POST may still name one."""
-        if form.is_valid() and was_asked(form, "paper_day") and approval_mode() == Mode.IN_APPLICATION:
+        """A past date would give way to the day of issue unnoticed."""
+        if form.is_valid() and approval_mode() == Mode.IN_APPLICATION:
             day = form.cleaned_data["paper_day"]
             if day < self.today and day != self.object.paper_day:
                 form.add_error("paper_day", _PAST_DAY)
@@ -303,13 +302,8 @@ class CompleteStatementView(SubmitMixin, WordedStatementView):
 
 
 class RedraftSectionView(StatementView, ActionView):
-    service = services.redraft_section
+    service = services.refresh_statement
     success_message = "事故の最新の内容を反映しました。本文を確認してください。変更前の文は履歴に残ります。"
-
-    def perform(self) -> Any:
-        if "key" in self.request.POST:
-            return self.call_service(key=self.request.POST["key"])
-        return services.refresh_statement(self.object, on=self.today, actor=self.user)
 
 
 @method_decorator(shares_reads, name="get")
@@ -329,6 +323,7 @@ class IssueStatementView(IssueMixin, WordedStatementView):
         if not self.standing.may_issue:
             return form
         if published_with(self.object):
+            # A page that was opened before 直ちに公表 was decided has not said so, and publishes nothing.
             form.fields["publishes"] = forms.BooleanField(widget=forms.HiddenInput, required=False, initial=True)
             if self.has_left:
                 form.fields[
@@ -383,7 +378,7 @@ class IssueStatementView(IssueMixin, WordedStatementView):
         return f"{result.kind_name}を{'送付済みとして登録' if self.has_left else '発出'}しました。"
 
     def get_next_url(self, result: Any) -> Any:
-        return result.incident if "lead_on" in self.request.POST else result
+        return result.incident
 
     def page_context(self, form: Any) -> dict[str, Any]:
         """The page as it will go out, without the mark of a draft."""

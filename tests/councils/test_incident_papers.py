@@ -48,6 +48,6 @@ def test_the_office_owes_the_report_until_it_is_issued_and_then_it_is_the_paper(
     )
     for section in report.sections.all():
         section.store_as(SYSTEM, action="edit_statement", text=section.text.replace(TO_FILL, "見本"))
-    report = issue_statement(report, issued_on=today, lock=report.lock, on=today, actor=SYSTEM)
+    report = issue_statement(report, lock=report.lock, on=today, actor=SYSTEM)
     assert item.papers.get().file.digest == report.file.digest
     assert not source.own_rows().exists()

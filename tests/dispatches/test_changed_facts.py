@@ -23,7 +23,6 @@ from dispatches.errors import NotApproved
 from dispatches.models import Dispatch, Mode
 from dispatches.services.afterwards import correct_dispatch
 from dispatches.services.approvals import Standing, approve_dispatch, lapse_if_changed, submit_paper
-from dispatches.services.issues import Particulars
 from history.facts import REFRESH, FactsChanged
 from history.writing import SYSTEM
 from home.inbox import inbox_of
@@ -221,7 +220,7 @@ def test_a_report_that_differs_offers_nothing_to_copy(desk):
     clerk.post(button)
     assert offered() == (True, False, False)
     prompt.refresh_from_db()
-    issue_statement(prompt, issued_on=TODAY, lock=prompt.lock, particulars=Particulars(sends_later=True), **BY)
+    issue_statement(prompt, lock=prompt.lock, **BY)
     assert offered() == (True, False, False)
     edited(incident, "1900名分")
     assert offered() == (False, True, False)
@@ -241,7 +240,7 @@ def test_a_paper_is_dated_at_its_issue_and_never_before_its_approval(desk):
     release = statements.complete(statements.drafted(kind=StatementKind.PRESS_RELEASE))
     before = statements.texts(release)
     approved(release, desk)
-    release = issue_statement(release, issued_on=statements.KNOWN, lock=release.lock, **BY)
+    release = issue_statement(release, lock=release.lock, **BY)
     assert (release.paper_day, release.issued_on) == (TODAY, TODAY)
     assert {key for key, text in statements.texts(release).items() if text != before[key]} == {"when"}
     report = annual_report()

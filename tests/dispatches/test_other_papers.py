@@ -99,8 +99,8 @@ def test_a_report_counts_from_its_sending(desk):
         return duties_of(incident, TODAY).deadlines[0].met_on, incident.reported_on.start, told
 
     approved(desk.prompt, desk, KNOWN)
-    given = {"records_telling": True, "particulars": Particulars(sends_later=True), "lock": desk.prompt.lock}
-    prompt = issue_statement(desk.prompt, issued_on=KNOWN, on=KNOWN, actor=SYSTEM, **given)
+    given = {"records_telling": True, "lock": desk.prompt.lock}
+    prompt = issue_statement(desk.prompt, on=KNOWN, actor=SYSTEM, **given)
     dispatch = dispatch_of(prompt)
     assert facts() == (None, None, [])
     assert not Statement.objects.leak_reports_in(2024).exists()
@@ -144,7 +144,7 @@ def test_an_audit_paper_is_approved_within_the_audit(desk):
 def approve_on_the_page(approver):
     client = browser(approver)
     url = tasks(approver, "papers_to_approve")[0].url
-    assert client.post(url).status_code == 422  # without the digest of the page that was read
+    assert client.post(url).status_code == 409  # without the digest of the page that was read
     return client.post(url, {"seen": client.get(url).context["seen"]})
 
 

@@ -119,7 +119,7 @@ class IncidentInvariants(IncidentSteps):
         """By the code of their tasks, the titles that those must have."""
         case = self.case
         finals = {one.law: one for one in self.sent() if one.kind == StatementKind.FINAL}
-        # The steps write as a program does, which is not asked for ticks: there a bare 不明 stays open too.
+        # The steps tick no item as open, so its words tell, as in a paper of an earlier release.
         said = [text for final in finals.values() for text in texts(final).values()]
         is_incomplete = any("不明（理由" in text or text == "不明" for text in said)
         is_unpublished = case.publication in (Publication.AT_ONCE, Publication.BATCH) and case.published_on.is_blank

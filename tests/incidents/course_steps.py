@@ -14,7 +14,6 @@ from django.utils import timezone
 from common.wareki import PartialDate
 from dispatches.errors import NotApproved
 from dispatches.models import Dispatch
-from dispatches.services.issues import Particulars
 from history.errors import DomainError
 from history.writing import SYSTEM
 from incidents import occurrence
@@ -241,8 +240,9 @@ class IncidentSteps(Sending, Course):
         if checked:
             self.refresh_statement(paper)
         persons = persons if paper.kind == StatementKind.NOTICE else None
-        given = {"persons": persons, "reach": reach, "particulars": Particulars(sends_later=later)}
-        self.issue(self.approve(complete(paper), hasty), **given)
+        self.issue(self.approve(complete(paper), hasty), persons=persons, reach=reach)
+        if not later:
+            self.record_sending(papers.dispatch_of(paper))
         if paper.kind == StatementKind.NOTICE:
             is_repeat = reach == Reach.TOLD and not papers.dispatch_of(paper).replaces
             self.memory.notices[paper.pk] = (texts(paper)["data_items"], persons or self.memory.count, is_repeat)
@@ -250,7 +250,7 @@ class IncidentSteps(Sending, Course):
 
     def issue(self, paper, **given):
         paper.refresh_from_db()
-        statements.issue_statement(paper, issued_on=self.today, lock=paper.lock, **given, **self.by)
+        statements.issue_statement(paper, lock=paper.lock, **given, **self.by)
         self.memory.issues.append(paper.pk)
 
     def approve(self, paper, is_hasty):
@@ -261,7 +261,7 @@ class IncidentSteps(Sending, Course):
             papers.approved(paper, self.office, self.today)
             paper = complete(paper)
             with pytest.raises(NotApproved):
-                self.issue(paper)
+                self.issue(paper, reach=Reach.OWED)
         papers.approved(paper, self.office, self.today)
         self.memory.approved[paper.pk] = texts(paper)
         return paper

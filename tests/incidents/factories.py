@@ -12,6 +12,7 @@ from history.writing import SYSTEM, Actor
 from incidents.audiences.services import record_paper
 from incidents.cases import sharing
 from incidents.cases.figures import parse
+from incidents.cases.services.items import ItemChange
 from incidents.cases.services.reporting import EDITABLE, accept_incident, edit_incident, report_incident
 from incidents.duties.services.duties import answer_duties
 from incidents.duties.standing import duties_of
@@ -52,7 +53,7 @@ def edited(incident: Incident, figures: str = "", actor: Actor = SYSTEM, **given
     """The case after an edit of today: `given` instead of what stands, `departments` as typed, and these figures."""
     shared = sharing.parse(given.pop("departments")) if "departments" in given else None
     options = ("reason", "names_checked", "item_change", "summary_holds")
-    said = {name: given.pop(name) for name in options if name in given}
+    said = {"item_change": ItemChange.ADDED} | {name: given.pop(name) for name in options if name in given}
     values = {name: getattr(incident, name) for name in EDITABLE} | given
     today = timezone.localdate()
     return edit_incident(

@@ -146,14 +146,12 @@ def test_a_no_needs_its_reason_and_what_was_typed_stays(office, incident):
 
 
 def test_a_no_that_the_facts_say_themselves_takes_their_reason(office):
-    incident = known(has_my_number=False)
-    released = {"lock": incident.lock, "reply_mynumber-1": "no"}
-    assert office.post(url(incident), released).status_code == 303
-    assert DutyAnswer.objects.values_list("head", "reply", "reason").get() == (
-        "mynumber-1",
-        "no",
-        "特定個人情報を含みません。",
-    )
+    incident = known(has_special_care=False, has_my_number=False)
+    given = {"lock": incident.lock, "reply_rule43-1": "no", "reply_mynumber-1": "yes"}  # the page does not ask the last
+    assert office.post(url(incident), given).status_code == 303
+    answers = {row.head: (row.reply, row.reason) for row in DutyAnswer.objects.all()}
+    assert answers["rule43-1"] == ("no", "要配慮個人情報を含みません。")
+    assert answers["mynumber-1"] == ("no", "特定個人情報を含みません。")
 
 
 def test_the_heads_of_my_number_are_not_asked_while_none_is_included(office):

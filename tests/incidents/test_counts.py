@@ -119,8 +119,8 @@ def test_a_count_that_cannot_be_meant_is_refused_at_its_field(typed, field, mess
 
 @pytest.mark.parametrize(
     "typed",
-    [GROUPS, exactly("668") | GROUPS, {"quantities": "対象者650名分\n送付先に指定された方18名分"}],
-    ids=["groups", "total-and-groups", "text"],
+    [GROUPS, exactly("668") | GROUPS],
+    ids=["groups", "total-and-groups"],
 )
 def test_two_groups_of_persons_are_one_total_everywhere(officer, typed):
     desk = DeskUser(officer)

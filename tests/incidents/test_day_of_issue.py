@@ -59,7 +59,7 @@ def test_a_draft_of_today_is_composed_anew_for_its_true_day_and_cannot_be_backda
     report = Statement.objects.get()
     assert DONE in texts(report)["measures"]
     editor = reverse("edit_statement", args=[incident.pk, report.pk])
-    backdated = boxes(office, editor) | {"paper_day": EARLIER, "paper_day-asked": "1"}
+    backdated = boxes(office, editor) | {"paper_day": EARLIER}
     assert "過去の日付にはできません" in office.post(editor, backdated).text
 
     url = reverse("issue_statement", args=[incident.pk, report.pk], query={"issuing": "left"})

@@ -17,6 +17,13 @@ pytestmark = [pytest.mark.django_db(transaction=True), pytest.mark.only_on("post
 def test_they_get_one_draft():
     seed_layouts(SYSTEM)
     incident = leak()
-    given = {"law": "act", "sent_on": TODAY, "means": "form", "on": TODAY, "actor": SYSTEM}
+    given = {
+        "kind": "leak-report-prompt",
+        "law": "act",
+        "sent_on": TODAY,
+        "means": "form",
+        "on": TODAY,
+        "actor": SYSTEM,
+    }
     results = all_at_once(lambda number: begin_left_report(incident, token=uuid.uuid4(), **given))
     assert set(results) == {Statement.objects.get()}

@@ -125,7 +125,7 @@ def test_each_fact_is_typed_once_and_the_note_reaches_nobody_outside(people, cli
 
 
 @pytest.mark.quick
-def test_a_program_that_writes_no_wording_does_not_send_the_note_out_either(people):
+def test_a_draft_without_any_wording_does_not_hold_the_note_either(people):
     incident = leak()
     for kind in (StatementKind.NOTICE, StatementKind.PRESS_RELEASE, StatementKind.COUNCIL_REPORT):
         row = drafted(incident, kind, day=TODAY)

@@ -20,6 +20,7 @@ from tests.councils.factories import ReferenceFactory
 from tests.file_register.factories import registered_file
 from tests.incidents.factories import reported
 from tests.incidents.pages import boxes, signed_in
+from tests.incidents.test_counts import row
 from tests.organization.factories import DepartmentFactory, DivisionFactory, person
 from tests.records.factories import accepted, decided, the_record
 from tests.registry.factories import registered_activity
@@ -56,24 +57,14 @@ def figures(incident, counted):
 
 def test_what_was_handled_stands_beside_what_was_affected(office):
     incident = reported(figures="36名分")
-    assert edited(office, incident, handled="リーフレット276件\n延べ300人").status_code == 303
+    handled = row(1, "handled", "リーフレット", "276", "件") | row(2, "handled", "延べ", "300", "名分")
+    assert edited(office, incident, **handled).status_code == 303
     assert figures(incident, Counted.HANDLED) == ["リーフレット276件", "延べ300名分"]
     assert figures(incident, Counted.AFFECTED) == ["36名分"]
     words = office.get(tab_url(incident, "facts")).content.decode()
     assert all(one in words for one in ("取扱数", "リーフレット276件", "延べ300名分", "36名分"))
     assert edited(office, incident).status_code == 303
     assert incident.quantities.count() == 3  # what stands already is not written again
-
-
-def test_a_figure_without_a_unit_is_refused_and_stays_in_its_box(office, incident):
-    url = reverse("edit_incident", args=[incident.pk])
-    given = boxes(office, url)
-    for box in ("quantities", "handled"):
-        answer = office.post(url, given | {box: "276"})
-        form = answer.context["form"]
-        assert (answer.status_code, form[box].value()) == (422, "276"), box
-        assert "単位がありません" in form.errors[box][0]
-    assert figures(incident, Counted.AFFECTED) == ["2名分"]
 
 
 def test_departments_carry_their_parts_in_the_order_of_a_joint_report(office):
@@ -212,6 +203,7 @@ def test_a_day_out_of_order_is_told_beside_its_box(office):
 def test_the_page_of_a_case_asks_the_same_however_much_is_known(office, incident):
     visitor = Visitor(person(Role.OFFICE))
     few = statements(lambda: visitor.get(incident.get_absolute_url()))
-    more = {"quantities": "2名分\n3件\n4通", "handled": "9件\n10通", "departments": "甲課\n乙課（委託元）\n丙課"}
+    more = row(1, "other", "", "3", "件") | row(2, "other", "", "4", "通") | row(3, "handled", "", "9", "件")
+    more["departments"] = "甲課\n乙課（委託元）\n丙課"
     assert edited(office, incident, **more).status_code == 303
     assert statements(lambda: visitor.get(incident.get_absolute_url())) == few

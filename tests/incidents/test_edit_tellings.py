@@ -40,7 +40,7 @@ _office, office = shared(partial(signed_in, Role.OFFICE))
 
 def values(**more):
     given = {"audience": "persons", "name": "", "told_on": parse("R3.12.3"), "by_whom": "中学校長", "means": "letter"}
-    return given | {"persons": 36, "asked": "パスワードの変更", "note": ""} | more
+    return given | {"persons": 36, "reach": "owed", "asked": "パスワードの変更", "note": ""} | more
 
 
 def a_telling(incident, actor=SYSTEM, letter=None, **more):
@@ -118,13 +118,9 @@ def test_a_contact_says_who_made_it_where_a_contractor_is_involved(incident, off
     assert "実施主体：区\n" in office.get(tab_url(outsourced, "tellings")).text
     history = user.open(tab_url(outsourced, "history")).root.xpath("normalize-space(//main)")
     assert ("実施主体" in history, "区直営" in history) == (True, False)
-    released = {"audience": "police", "told_on": "R3.12.3"}
-    assert office.post(url, released).status_code == 303
-    first, second = outsourced.tellings.all()
-    edit = reverse("edit_telling", args=[outsourced.pk, first.pk])
-    assert office.post(edit, released | {"lock": stamp(first)}).status_code == 303
-    assert [row.made_by for row in outsourced.tellings.all()] == ["ward", ""]
-    edit = reverse("edit_telling", args=[outsourced.pk, second.pk])
+    without_maker = {"audience": "police", "told_on": "R3.12.3", "seen": 0}
+    assert list(office.post(url, without_maker).context["form"].errors) == ["made_by"]
+    edit = reverse("edit_telling", args=[outsourced.pk, outsourced.tellings.get().pk])
     assert office.post(edit, boxes(office, edit) | {"made_by": "contractor"}).status_code == 303
     assert outsourced.tellings.last().made_by == "contractor"
 
@@ -178,4 +174,6 @@ def test_others_and_later_states_are_refused(incident):
     ):
         with pytest.raises(NotPermitted):
             refused()
-    assert [getattr(Telling.objects.get(), name) for name in TELLING_FIELDS] == list(values().values())
+    assert [getattr(Telling.objects.get(), name) for name in TELLING_FIELDS] == [
+        values()[name] for name in TELLING_FIELDS
+    ]

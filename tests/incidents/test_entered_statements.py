@@ -245,7 +245,7 @@ def test_the_office_marks_a_blank_as_under_investigation_until_it_is_known(peopl
     assert written(office, letter, investigated_cause="on", text_cause="確認不足")["cause"] == "確認不足"
 
 
-def test_a_released_post_that_sends_the_served_gaps_back_stores_no_fact(people):
+def test_the_gaps_that_an_earlier_release_drafted_store_no_fact(people):
     release = draft(leak(**WORDED), RELEASE)
     gaps = {"text_cause": "原因は、調査中です。", "text_after": "再発防止策は、検討中です。"}
     posted = {"paper_day": str(TODAY), "lock": release.lock, **gaps}

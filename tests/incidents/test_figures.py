@@ -5,7 +5,7 @@ from django.db.models import Count, Sum
 from hypothesis import given
 from hypothesis import strategies as st
 
-from incidents.cases.figures import UNITS, Figure, parse, read, read_whole, unknown
+from incidents.cases.figures import UNITS, Figure, parse, read, unknown
 from incidents.cases.figures import words as in_words
 from incidents.duties.facts import persons_of
 from incidents.models import Certainty, Counted, Quantity
@@ -104,11 +104,6 @@ def test_what_is_no_figure_with_a_unit_is_refused_in_words(typed, words):
 def test_an_import_takes_the_count_and_names_the_rest(typed, stored, unused):
     (figure,), rest = read(typed, "件")
     assert (in_words(figure), rest) == (stored, unused)
-
-
-def test_a_form_drops_nothing_and_says_what_it_would_take():
-    with pytest.raises(ValueError, match="「2名分以上」のように"):
-        read_whole("2～3名")
 
 
 @given(

@@ -62,25 +62,19 @@ def test_a_person_who_was_left_out_of_a_voluntary_notice_is_named_at_the_closing
     assert "未通知1人" in office.get(reverse("close_incident", args=[incident.pk])).text
     assert "未通知の本人" not in office.get(incident.get_absolute_url(), {"tab": "tellings"}).text
     assert not duties_of(incident, timezone.localdate()).open_points
-    call = {"audience": "persons", "means": "phone", "told_on": parse("R6.5.17"), "persons": 1}
+    call = {"audience": "persons", "means": "phone", "told_on": parse("R6.5.17"), "persons": 1, "reach": "owed"}
     edit_tellings(incident, values=call, on=timezone.localdate(), actor=SYSTEM)
     assert duties_of(incident, timezone.localdate()).notice.days_words == "5月10日（金）～5月17日（金）"
 
 
 def test_the_first_contact_says_who_made_it_only_where_a_contractor_is_involved():
     for typed, made_by in (
-        ({"actor": "subcontractor", "told_by": "contractor", "told_by-asked": "1"}, "contractor"),
-        ({"actor": "ward", "told_by": "contractor", "told_by-asked": "1"}, ""),
-        ({"actor": "contractor"}, ""),  # as released
+        ({"actor": "subcontractor", "told_by": "contractor"}, "contractor"),
+        ({"actor": "ward", "told_by": "contractor"}, ""),
     ):
         with rolled_back(typed):
             report(**VISIT | typed)
             assert Incident.objects.get().tellings.get().made_by == made_by
-
-
-def test_a_released_post_with_details_but_no_answer_stores_no_telling():
-    report(**VISIT | {"persons_told": ""})
-    assert not Incident.objects.get().tellings.exists()
 
 
 @pytest.mark.parametrize(
@@ -90,8 +84,8 @@ def test_a_released_post_with_details_but_no_answer_stores_no_telling():
         ({"told_on": ""}, "told_on"),
         ({"told_on": "R6.5.1"}, "told_on"),
         ({"told_persons": "3"}, "told_persons"),
-        ({"persons_told": "", "persons_told-asked": "1"}, "persons_told"),
-        ({"actor": "contractor", "told_by-asked": "1"}, "told_by"),
+        ({"persons_told": ""}, "persons_told"),
+        ({"actor": "contractor"}, "told_by"),
         ({"actor": "contractor", "told_by": "recipient"}, "told_by"),
         ({"persons_told": "explained", "persons_certainty": "at_most"}, "told_persons"),
     ],

@@ -100,7 +100,7 @@ def course(words, persons, is_reportable):
     edit_measures(incident, values={"text": words.measure}, **BY)
     call = {"told_on": PartialDate.of(TODAY), "means": "phone", "name": words.told_name, "note": words.note}
     edit_tellings(incident, values={"audience": "state", **call}, **BY)
-    edit_tellings(incident, values={"audience": "persons", "persons": 1, **call}, **BY)
+    edit_tellings(incident, values={"audience": "persons", "persons": 1, "reach": "owed", **call}, **BY)
     yield "judged"
     if is_reportable:
         for kind, law in ((StatementKind.NOTICE, ""), (StatementKind.FINAL, "act")):

@@ -8,7 +8,6 @@ from django.urls import reverse
 
 from common.wareki import PartialDate
 from dispatches.services.afterwards import correct_dispatch
-from dispatches.services.issues import Particulars
 from history.writing import SYSTEM
 from incidents.cases.services.reporting import StillOpen, close_incident
 from incidents.duties.coverage import Coverage
@@ -42,8 +41,8 @@ def reported_to_the_commission(incident):
 
 
 def told(incident, persons, day=KNOWN, **values):
-    given = {"audience": "persons", "told_on": PartialDate.of(day), "means": "phone", "persons": persons} | values
-    return edit_tellings(incident, values=given, on=TODAY, actor=SYSTEM)
+    given = {"audience": "persons", "told_on": PartialDate.of(day), "means": "phone", "persons": persons}
+    return edit_tellings(incident, values=given | {"reach": "owed"} | values, on=TODAY, actor=SYSTEM)
 
 
 def post(office, url, **typed):
@@ -127,7 +126,7 @@ def test_neither_an_edited_nor_an_earlier_telling_names_more_persons_than_are_le
 def test_a_correction_goes_to_those_who_had_the_paper_and_they_stay_told_meanwhile():
     first = issued(complete(drafted(leak("120名分"), NOTICE)), persons=60, reach="owed")
     correction = complete(correct_dispatch(dispatch_of(first), on=TODAY, actor=SYSTEM))
-    issued(correction, TODAY, persons=60, particulars=Particulars(sends_later=True))
+    issued(correction, TODAY, persons=60, is_sent=False)
     assert numbers(first.incident) == (60, 0, 0, 60)
     correction.refresh_from_db()
     assert correction.coverage["reach"] == "told"
@@ -140,7 +139,9 @@ def test_only_a_telling_that_reaches_a_number_of_persons_counts_and_from_its_day
     stored = Telling(incident=incident, audience="persons", told_on=PartialDate.of(KNOWN), persons=120)
     stored.save_as(SYSTEM, action="edit_tellings")  # as an earlier release left it
     assert numbers(incident) == (0, 0, 0, 120)
-    call = told(incident, 130, KNOWN + timedelta(2))  # a released call is not refused
+    with refused(ValidationError, match="対象となる本人は120人"):
+        told(incident, 130, KNOWN + timedelta(2))
+    call = told(incident, 120, KNOWN + timedelta(2))
     assert numbers(incident) == (120, 0, 0, 0)
     with refused(ValidationError, match="対象となる本人は0人"):
         told(incident, 5, KNOWN + timedelta(1), reach="undelivered")

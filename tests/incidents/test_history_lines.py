@@ -63,7 +63,7 @@ def test_saving_a_paper_is_one_line():
 def test_each_click_on_a_release_is_told_by_what_it_did():
     seed_layouts(SYSTEM)
     incident = leak(**WORDED)
-    called(incident, persons=2)
+    called(incident, persons=2, reach="owed")
     event(incident, str(TODAY), "点検した", is_worded=True)
     clerk = person(Role.OFFICE)
     office = Visitor(clerk)

@@ -24,6 +24,7 @@ from tests.wards import shared
 from tests.writes import rolled_back
 
 pytestmark = pytest.mark.django_db
+ABOUT_36 = {"persons": "36", "persons_certainty": "about"}
 
 
 _office, office = shared(partial(signed_in, Role.OFFICE))
@@ -32,7 +33,7 @@ _office, office = shared(partial(signed_in, Role.OFFICE))
 def typed(client, **given):
     kind = IncidentKindFactory(name="誤送付")
     facts = {"title": "通知の誤送付", "kind": kind.pk, "occurred_on": "R6.5.10", "summary": "別人の通知を同封し、送付"}
-    facts |= {"quantities": "2名分", "actor": "ward", "noticed_on": str(timezone.localdate())}
+    facts |= {"persons": "2", "persons_certainty": "exact", "actor": "ward", "noticed_on": str(timezone.localdate())}
     return boxes(client, reverse("report_incident")) | facts | given
 
 
@@ -61,7 +62,7 @@ def test_the_page_of_a_report_sent_again_with_another_case_keeps_it_and_sends_it
     clerk = signed_in(Role.CLERK, department)
     url, given = reverse("report_incident"), typed(clerk, department=department.pk)
     assert clerk.post(url, given).status_code == 303
-    for other in ({"title": "鍵の紛失"}, {"quantities": "3名分"}, {"summary": "鍵を落とした"}):
+    for other in ({"title": "鍵の紛失"}, {"persons": "345"}, {"summary": "鍵を落とした"}):
         refused = clerk.post(url, given | other)
         words = refused.content.decode()
         assert (refused.status_code, "既に「通知の誤送付」が保存されています" in words) == (422, True)
@@ -102,7 +103,7 @@ def test_what_does_not_fit_is_told_beside_its_box_and_nothing_is_saved():
     cases = [
         ({"noticed_on": "R6.5.9"}, "より前です"),
         ({"department_knew_on": "令和6年4月"}, "より前です"),
-        ({"quantities": "36"}, "単位がありません"),
+        ({"persons": "36名"}, "数字だけで"),
         ({"occurred_on": "令和6年2月30日"}, "2月30日"),
         ({"occurred_on": ""}, "発生日を入力してください"),
         ({"summary": "<script>alert(1)</script>"}, "HTMLのタグ"),
@@ -139,12 +140,12 @@ def test_the_office_accepts_completes_and_closes_and_can_take_the_closing_back(o
     incident = reported(figures="", occurred_on="令和3年5月", department_knew_on="R3.5.10")  # before the law asks
     steps = {name: reverse(f"{name}_incident", args=[incident.pk]) for name in ("accept", "close", "reopen", "edit")}
     assert office.post(steps["accept"]).status_code == 303
-    office.post(steps["close"])
+    refusal = office.post(steps["close"], {"reason": "既に手順を改めたため"})
     assert Incident.objects.get().status == IncidentStatus.OPEN
-    assert "原因、件数・人数" in office.get(incident.get_absolute_url()).content.decode()
-    given = boxes(office, steps["edit"]) | {"cause": "確認が不十分であったため", "quantities": "約36名分"}
+    assert "原因、件数・人数" in refusal.text
+    given = boxes(office, steps["edit"]) | {"cause": "確認が不十分であったため", **ABOUT_36}
     assert office.post(steps["edit"], given).status_code == 303
-    office.post(steps["close"])
+    office.post(steps["close"], {"reason": "既に手順を改めたため"})
     assert Incident.objects.get().status == IncidentStatus.CLOSED
     assert office.post(steps["reopen"], {"reason": ""}).status_code == 422
     office.post(steps["reopen"], {"reason": "人数が増えたため"})
@@ -167,7 +168,7 @@ def test_whoever_saves_second_sees_the_departments_and_figures_of_the_first(offi
     incident = reported(DepartmentFactory(name="国保年金課"))
     url = reverse("edit_incident", args=[incident.pk])
     given = boxes(office, url)
-    first = {"departments": "国保年金課\r\n福祉部管理課", "quantities": "約36名分"}
+    first = {"departments": "国保年金課\r\n福祉部管理課", **ABOUT_36}
     assert office.post(url, given | first).status_code == 303
     refused = office.post(url, given | {"actor": "contractor"})
     told = {one.label: (one.before, one.after) for one in refused.context["differences"]}

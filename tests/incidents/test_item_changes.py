@@ -1,6 +1,7 @@
 """Whoever changes the items says whether one was added."""
 
 import pytest
+from django.core.exceptions import ValidationError
 from django.urls import reverse
 from django.utils import timezone
 
@@ -57,9 +58,10 @@ def test_a_draft_asks_too(officer):
     assert (Incident.objects.get().data_items, changes()) == ("お名前", (0, 0))
 
 
-def test_without_an_answer_a_program_adds_an_item():
-    edited(known(data_items="氏名"), data_items="お名前")
-    assert changes() == (1, 0)
+def test_the_service_changes_no_items_without_an_answer():
+    incident = known(data_items="氏名")
+    with pytest.raises(ValidationError, match="項目の変更の内容"):
+        edited(incident, data_items="お名前", item_change="")
 
 
 def test_an_import_adds_an_item(run):

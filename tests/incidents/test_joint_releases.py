@@ -6,6 +6,7 @@ import pytest
 from django.urls import reverse
 from django.utils import timezone
 
+from dispatches.services.issues import Particulars
 from history.writing import SYSTEM
 from incidents.cases.services.reporting import cancel_incident
 from incidents.cases.step_parts import tab_url
@@ -37,7 +38,8 @@ def issued(statement, actor=SYSTEM):
     words = {"contact": services.Words("問合せ", "電話 00-0000-0000")}
     given = {name: getattr(statement, name) for name in ("title", "issuer", "paper_day", "lock")}
     statement = services.edit_statement(statement, words=words, actor=SYSTEM, **given)
-    return services.issue_statement(statement, issued_on=TODAY, lock=statement.lock, on=TODAY, actor=actor)
+    posted = Particulars(sent_on=TODAY, way="web")
+    return services.issue_statement(statement, particulars=posted, lock=statement.lock, on=TODAY, actor=actor)
 
 
 def test_a_release_tells_of_all_its_incidents_and_each_department_reads_it_once_it_is_out(cases):

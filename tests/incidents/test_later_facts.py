@@ -39,12 +39,11 @@ def test_whoever_changes_what_a_public_summary_may_speak_of_says_whether_it_hold
     assert owed() == []
 
 
-@pytest.mark.parametrize(("later", "audiences"), [({"recovery": "all"}, []), ({"has_my_number": False}, ["public"])])
-def test_without_an_answer_only_a_correction_outdates_the_summary(later, audiences):
+def test_a_recovery_that_is_entered_with_a_paper_does_not_outdate_the_summary():
     incident = change(leak("140名分"), recovery="none", has_my_number=True)
     incident.store_as(SYSTEM, action="publish_incident", publication="at_once", published_on=str(TODAY))
-    change(incident, **later)
-    assert owed() == audiences
+    change(incident, recovery="all")
+    assert owed() == []
 
 
 def test_a_summary_may_deny_the_my_number():

@@ -51,7 +51,8 @@ def test_a_department_reports_an_incident_of_unknown_date_and_number():
     section = DepartmentFactory()
     clerk = signed_in(Role.CLERK, section)
     typed = {"department": section.pk, "title": "名簿の紛失", "kind": IncidentKindFactory().pk, "summary": "紛失"}
-    typed |= {"occurred_on": "不明", "noticed_on": "R4.2.1", "actor": "recipient", "quantities": "2箱（人数不明）"}
+    typed |= {"occurred_on": "不明", "noticed_on": "R4.2.1", "actor": "recipient", "persons_certainty": "unknown"}
+    typed |= {"count_1_kind": "other", "count_1_value": "2", "count_1_unit": "箱"}
     typed["token"] = uuid.uuid4()
     assert [clerk.post(reverse("report_incident"), typed).status_code for _ in range(2)] == [303, 303]
     case = Incident.objects.get()
@@ -59,7 +60,7 @@ def test_a_department_reports_an_incident_of_unknown_date_and_number():
     assert all(words in page for words in ("令和3年度の一覧", "人数不明", "外部提供先"))
     (row,) = map(incident_table.data_of, incident_table.texts(YearlyTable(fiscal_year=2021)))
     assert (row["month"], row["actor"]) == ("", "外部提供先")
-    assert row["quantities"][1] == {"value": None, "unit": "名分", "certainty": "不明"}
+    assert row["quantities"][0] == {"value": None, "unit": "名分", "certainty": "不明"}
     edited(case, noticed_on="R4.4.1")
     assert [len(yearly.lines(year)) for year in (2021, 2022)] == [0, 1]
     echo = clerk.get(reverse("occurrence_echo"), {"text": "R3.5～7"}).content.decode()

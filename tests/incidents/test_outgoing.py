@@ -190,15 +190,6 @@ def test_issuing_shows_the_finished_page_and_is_refused_with_links_while_a_part_
     assert ('class="statement-mark">下書き' in said, "#id_" in said) == (True, False)
 
 
-def test_an_edit_that_sends_the_released_fields_alone_leaves_the_new_ones(office, incident):
-    statement = complete(drafted(incident, kind=PROMPT, law="act"))
-    new = ("number", "seal", "text_reporter", "heading_reporter")
-    old = {name: value for name, value in boxes(office, statement).items() if name not in new}
-    assert office.post(page("edit_statement", statement), old).status_code == 303
-    statement.refresh_from_db()
-    assert (statement.number, "札幌市" in texts(statement)["reporter"]) == ("6練総情第12号", True)
-
-
 def test_a_draft_of_the_earlier_layout_gains_the_new_sections_when_it_is_edited(office, incident):
     old, new = SheetLayout.objects.filter(code=PROMPT)
     wording, new.wording = new.wording, old.wording

@@ -7,7 +7,6 @@ import pytest
 from django.urls import reverse
 
 from history.writing import SYSTEM
-from incidents.cases.figures import Figure, read_whole
 from incidents.models import Incident, Part
 from organization.models import Role
 from records.models import Partner
@@ -85,7 +84,7 @@ def test_a_text_that_is_left_alone_is_not_rewritten(office, incident):
 
 def test_a_change_of_a_figure_alone_is_a_change_of_the_incident(office, incident):
     lock, entries = incident.lock, incident.history.count()
-    edit(office, incident, quantities="77名分")
+    edit(office, incident, persons="77")
     assert (incident.lock, incident.history.count()) == (lock + 1, entries + 1)
 
 
@@ -99,17 +98,6 @@ QUALIFIED = [
     "＞10名",
     "≒20件",
 ]
-
-
-@pytest.mark.parametrize("text", QUALIFIED)
-def test_a_form_refuses_a_word_that_says_how_sure_a_count_is(text):
-    with pytest.raises(ValueError, match="概数は「約2名分」"):
-        read_whole(text)
-
-
-def test_what_is_counted_and_a_stored_line_are_taken():
-    assert len(read_whole("児童3名、USBメモリ1本、iPad1台、Server1台、約5件")) == 5
-    assert read_whole("推定2名分", stored="推定2名分") == [Figure(2, "名分", "推定")]
 
 
 def test_an_import_asks_about_words_before_a_count(run):

@@ -53,7 +53,13 @@ def at_page(incident):
 
 def settled(incident, publication=""):
     return settle_incident(
-        incident, publication=publication, public_summary=SENTENCE, lock=incident.lock, on=TODAY, actor=SYSTEM
+        incident,
+        publication=publication,
+        public_summary=SENTENCE,
+        cause=incident.cause,
+        lock=incident.lock,
+        on=TODAY,
+        actor=SYSTEM,
     )
 
 

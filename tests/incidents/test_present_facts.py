@@ -200,8 +200,8 @@ def test_the_report_requires_the_day_of_discovery():
     given |= {"title": "紛失", "kind": IncidentKindFactory().pk, "occurred_on": "R6.5.1", "summary": "名簿を紛失"}
     given |= {"department": department.pk, "actor": "ward"}
     assert list(clerk.post(url, given).context["form"].errors) == ["noticed_on"]
-    del given["asks_noticed_on"]  # as a program of an earlier release sends it
-    assert clerk.post(url, given).status_code == 303
+    typed = {name: value for name, value in given.items() if value}
+    assert list(clerk.post(url, typed).context["form"].errors) == ["noticed_on"]
 
 
 def test_a_report_tells_the_day_of_the_press_release_and_no_decision_as_a_fact():

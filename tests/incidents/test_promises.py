@@ -231,7 +231,7 @@ def test_a_measure_that_is_done_needs_no_deadline_at_the_closing(office):
     assert list(incident.measures.promised().filter(due_on=SOON)) == [substitute]
 
 
-def test_a_post_without_fields_closes_or_is_refused_as_released(office):
-    for incident, status in ((small_case(), "closed"), (known(), "open")):
-        assert office.post(reverse("close_incident", args=[incident.pk])).status_code == 303
-        assert Incident.objects.get(pk=incident.pk).status == status
+def test_a_post_without_fields_does_not_close_an_incident_that_has_no_measure(office):
+    refusal = office.post(reverse("close_incident", args=[small_case().pk]))
+    assert list(refusal.context["form"].errors) == ["measures"]
+    assert Incident.objects.get().status == "open"

@@ -321,7 +321,8 @@ def test_a_name_reported_with_the_figures_is_not_published_unseen(office):
     url = reverse("report_incident")
     typed = boxes(clerk, url) | {
         "title": "名簿の紛失", "kind": str(IncidentKindFactory(name="紛失").pk), "occurred_on": "R6.5.1",
-        "summary": "名簿を紛失", "quantities": "豊玉中学校の山田花子ほか3名分", "department": str(department.pk),
+        "summary": "名簿を紛失", "department": str(department.pk),
+        "count_1_kind": "breakdown", "count_1_what": "豊玉中学校の山田花子ほか", "count_1_value": "3",
         "actor": "ward", "noticed_on": "R6.5.1",
     }  # fmt: skip
     assert clerk.post(url, typed).status_code == 303

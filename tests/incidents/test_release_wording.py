@@ -99,7 +99,7 @@ def test_the_warning_the_means_of_payment_and_the_telephone_are_answers(people):
         assert paper["advice"] == "クレジットカードに、身に覚えのない取引がないかをご確認ください。"
         assert paper["contact"] == "電話相談係\n電話　03-0000-0000"
     url = reverse("word_incident", args=[incident.pk])
-    office.post(url, boxes(office, url) | {"warns_of_fraud": "on", "warns_of_fraud-asked": "1"})
+    office.post(url, boxes(office, url) | {"warns_of_fraud": "on"})
     assert "不審な電話" in printed(incident)["advice"]
 
 

@@ -101,7 +101,7 @@ def test_under_two_laws_the_office_says_which_and_may_correct_the_day(people):
     office = people[0]
     incident = leak(has_my_number=True, **FACTS)
     url = contact(office, incident, "prompt")["Location"]
-    assert office.post(url, boxes(office, url) | {"law-asked": "1"}).status_code == 422
+    assert office.post(url, boxes(office, url)).status_code == 422
     day = EARLIER + timedelta(days=1)
     report = enter(office, url, law="mynumber", sent_on=str(day))
     assert (report.law, lines(incident)) == ("mynumber", [("prompt", day)])

@@ -112,7 +112,7 @@ def test_found_leads_to_the_report_of_the_case_and_the_answer_is_tied_to_it(depa
         "actor": "ward",
         "summary": "別人に送付",
     }
-    given = boxes(clerk, address) | facts | {"department": department.pk, "quantities": "1名分"}
+    given = boxes(clerk, address) | facts | {"department": department.pk, "persons": "1", "persons_certainty": "exact"}
     saved = clerk.post(address, given)
     incident = Incident.objects.latest("pk")
     assert saved.headers["Location"] == incident.get_absolute_url()

@@ -6,13 +6,18 @@ from datetime import date, timedelta
 from functools import partial
 
 import pytest
+from django.core.exceptions import ValidationError
 from django.urls import reverse
 from django.utils import timezone
 
 from bench.timing import statements as asked
 from bench.visitors import Visitor
+from dispatches.errors import NoLongerDraft
+from dispatches.services.afterwards import record_sending
+from dispatches.services.issues import Particulars
 from files.services import content_of
 from history.errors import IssuedIsFrozen, ReasonRequired, StaleEdit
+from history.facts import FactsChanged
 from history.once import AlreadySent
 from history.writing import SYSTEM
 from incidents.cases.figures import parse
@@ -35,11 +40,13 @@ from incidents.models import (
 )
 from incidents.statements import checks, services
 from incidents.statements.completeness import LEAK_ITEMS
+from incidents.statements.recipients import notice_recipients
 from incidents.statements.services import Words
 from incidents.statements.staff_names import NamesStaff
 from organization.models import Role
 from organization.rules import NotPermitted
 from printing.errors import MissingGlyphs
+from tests.dispatches.desk import dispatch_of
 from tests.ending import end_transaction
 from tests.incidents.factories import known, reported
 from tests.incidents.pages import signed_in
@@ -107,9 +114,20 @@ def edited(statement, title="", **words):
     )
 
 
-def issued(statement, on=KNOWN, **given):
+def issued(statement, on=KNOWN, *, means="", facts_checked=False, is_sent=True, **given):
+    """The paper as it left on the day `on`: issued and sent today, or entered as having left before."""
+    by = {"on": TODAY, "actor": SYSTEM}
+    if facts_checked:
+        services.refresh_statement(statement, **by)
     statement.refresh_from_db()
-    return services.issue_statement(statement, issued_on=on, lock=statement.lock, on=TODAY, actor=SYSTEM, **given)
+    if statement.kind == StatementKind.NOTICE:
+        given["reach"] = given.get("reach") or notice_recipients(statement)[1]
+    if on != TODAY:
+        given["particulars"] = Particulars(sent_on=on, way=means)
+    statement = services.issue_statement(statement, lock=statement.lock, **given, **by)
+    if on == TODAY and is_sent:
+        record_sending(dispatch_of(statement), sent_on=on, way=means, **by)
+    return statement
 
 
 def complete(statement):
@@ -289,7 +307,7 @@ def test_pages_ask_the_same_for_many_papers_as_for_few(incident):
 def test_the_first_report_that_goes_out_is_the_day_of_reporting_to_the_outside(incident):
     judged(incident)
     for kind, day in ((StatementKind.FINAL, 14), (StatementKind.PROMPT, 12), (StatementKind.FINAL, 13)):
-        issued(complete(drafted(incident, kind, law="act")), on=date(2024, 5, day))
+        issued(complete(drafted(incident, kind, law="act", day=date(2024, 5, day))), on=date(2024, 5, day))
     assert Incident.objects.get().reported_on.start == date(2024, 5, 12)
     assert incident.history.latest().action == "record_sending"
 
@@ -299,7 +317,7 @@ def test_the_day_on_a_paper_lies_between_the_day_of_knowing_and_the_day_of_issue
         drafted(incident, day=KNOWN - timedelta(days=1))
     statement = drafted(incident, day=KNOWN + timedelta(days=2))  # a paper for the day after tomorrow
     with pytest.raises(checks.WrongPaperDay, match="発出日（令和6年5月10日）まで"):
-        issued(statement)
+        services.issue_statement(statement, lock=statement.lock, on=KNOWN, actor=SYSTEM)
     given = {"title": statement.title, "issuer": statement.issuer, "words": {}, "lock": statement.lock}
     with pytest.raises(checks.WrongPaperDay):
         services.edit_statement(statement, paper_day=date(2013, 1, 17), actor=SYSTEM, **given)
@@ -360,7 +378,7 @@ class TestADraftForTheCouncil:
             lambda: issued(statement),
             lambda: services.drop_statement(statement, reason="誤り", actor=SYSTEM),
         ):
-            with pytest.raises(services.NoLongerDraft, match="発出済"):
+            with pytest.raises(NoLongerDraft, match="発出済"):
                 step()
         answer = office.get(page("print_statement", statement))
         assert answer.headers["Location"] == reverse("download_file", args=[statement.file_id])
@@ -390,7 +408,7 @@ class TestADraftForTheCouncil:
 
     @pytest.mark.parametrize("day", [KNOWN - timedelta(days=1), TODAY + timedelta(days=1)])
     def test_a_paper_goes_out_between_the_day_of_knowing_and_today(self, day, statement):
-        with pytest.raises(checks.WrongIssueDay, match="令和6年5月10日"):
+        with pytest.raises(ValidationError, match="送付した日"):
             issued(statement, on=day)
 
     def test_what_has_no_shape_stops_the_paper_unless_it_may_be_replaced(self, statement):
@@ -403,7 +421,7 @@ class TestADraftForTheCouncil:
         with pytest.raises(ReasonRequired):
             services.drop_statement(statement, reason=" ", actor=SYSTEM)
         assert services.drop_statement(statement, reason="不要になった", actor=SYSTEM).status == StatementStatus.DROPPED
-        with pytest.raises(services.NoLongerDraft):
+        with pytest.raises(NoLongerDraft):
             issued(statement)
 
     def test_the_page_shows_what_no_longer_agrees_with_the_facts_and_takes_it_over(self, office, statement):
@@ -412,12 +430,10 @@ class TestADraftForTheCouncil:
         event(statement.incident, "令和6年5月10日", "あとから分かった")
         said = office.get(statement.get_absolute_url()).content.decode()
         assert "5月10日｜あとから分かった" in said
-        assert office.post(page("redraft_section", statement), {"key": "course"}).status_code == 303
+        assert office.post(page("redraft_section", statement)).status_code == 303
         assert texts(statement)["course"] == "令和6年5月10日｜あとから分かった"
         assert texts(statement)["overview"] == "手で書いた概要"
         assert checks.behind_the_facts(Statement.objects.get()) == []
-        office.post(page("redraft_section", statement), {"key": "nothing"})
-        assert "現在の様式にありません" in office.get(statement.get_absolute_url()).content.decode()
 
     def test_of_two_who_edit_at_once_the_second_sees_what_the_first_saved(self, office, statement):
         first, second = office, signed_in(Role.OFFICE)
@@ -428,7 +444,7 @@ class TestADraftForTheCouncil:
         assert (answer.status_code, "先の文" in said, "後の文" in said) == (422, True, True)
         assert texts(statement)["overview"] == "先の文"
         with pytest.raises(StaleEdit):
-            services.issue_statement(statement, issued_on=KNOWN, lock=0, on=TODAY, actor=SYSTEM)
+            services.issue_statement(statement, lock=0, on=TODAY, actor=SYSTEM)
 
     def test_a_department_reads_and_prints_its_papers_and_changes_none(self, statement):
         clerk = signed_in(Role.CLERK, statement.incident.department)
@@ -478,13 +494,12 @@ class TestAFinalReport:
 
     def test_facts_that_changed_since_are_looked_at_before_the_paper_goes_out(self, office, final):
         count(final.incident, parse("150名分"), Counted.AFFECTED, SYSTEM, "edit_incident")
-        with pytest.raises(checks.FactsChanged, match="本人の数"):
+        with pytest.raises(FactsChanged, match="本人の数"):
             issued(final)
         address = page("issue_statement", final)
         given = {"issuing": "print", "lock": final.lock}
         answer = office.post(address, given)
         assert (answer.status_code, "現在：150名分" in answer.content.decode()) == (422, True)
-        assert office.post(address, given | {"facts_checked": "on"}).status_code == 422
 
 
 class TestAPromptReport:

@@ -124,11 +124,7 @@ def test_the_assembly_is_pointed_to_its_own_ordinance(office):
 
 
 def test_a_step_that_lacks_facts_asks_for_them_alone(office):
-    incident = known()
-    url = reverse("edit_incident", args=[incident.pk], query={"only": "duties"})
-    given = boxes(office, url)
-    assert set(given) == {*CLEAR, "lock"}
-    assert office.post(url, given | dict.fromkeys(CLEAR, "no")).status_code == 303
+    incident = known(**CLEAR)
     judge(office, incident)
     url = office.get(incident.get_absolute_url()).context["steps"][-1].button.url
     given = boxes(office, url)
@@ -136,14 +132,6 @@ def test_a_step_that_lacks_facts_asks_for_them_alone(office):
     assert office.post(url, given | {"cause": "確認不足"}).status_code == 303
     assert [str(row) for row in incident.quantities.filter(is_removed=False)] == ["2名分"]
     assert office.get(incident.get_absolute_url()).context["steps"][-1].button.label == "対応を終了"
-
-
-def test_an_edit_of_the_released_fields_keeps_the_new_facts(office):
-    incident = known(**CLEAR)
-    url = reverse("edit_incident", args=[incident.pk])
-    released = {name: value for name, value in boxes(office, url).items() if name != "is_wrongful"}
-    assert office.post(url, released).status_code == 303
-    assert Incident.objects.get().is_wrongful is False
 
 
 @pytest.mark.both_engines
@@ -195,7 +183,7 @@ def test_a_report_asks_for_the_day_of_discovery_as_a_date_and_stores_it_with_the
         services.redraft_section(report, key="discovered", actor=SYSTEM)
         assert office.post(url, boxes(office, url) | {"text_discovered": unknown}).status_code == 303
         assert texts(report)["discovered"] == said
-    office.post(url, boxes(office, url) | {"text_discovered": "R6.5.11", "text_persons": "3名分"})
+    office.post(url, boxes(office, url) | {"text_discovered": "R6.5.11", "persons": "3", "persons_certainty": "exact"})
     incident.refresh_from_db()
     assert (incident.noticed_on.start, texts(report)["discovered"]) == (date(2024, 5, 11), "令和6年5月11日（土）")
     assert [str(row) for row in incident.quantities.all()] == ["3名分"]

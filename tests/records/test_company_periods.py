@@ -302,7 +302,8 @@ def test_a_leak_of_last_years_company_names_that_company_everywhere(ward, is_sug
     sheet = accept(change(ward, partner_name=NEW).proposal)
     ward.travel(JUNE)
     typed = {"title": "消去漏れ", "kind": IncidentKindFactory().pk, "occurred_on": "R8.6.1", "summary": "流出した。"}
-    typed |= {"actor": "contractor", "outsourcing": sheet.subject, "quantities": "200名分", "noticed_on": "R8.6.9"}
+    typed |= {"actor": "contractor", "outsourcing": sheet.subject, "noticed_on": "R8.6.9"}
+    typed |= {"persons": "200", "persons_certainty": "exact"}
     visitor = Visitor(ward.clerk)
     page = visitor.open(reverse("report_incident"))
     if is_suggested:

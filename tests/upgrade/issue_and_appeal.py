@@ -12,13 +12,14 @@ from disclosures.appeals.services.course import consult_appeal, file_appeal
 from disclosures.decisions.services.documents import Found
 from disclosures.models import LetterKind, Outcome, OutcomeKind
 from history.writing import SYSTEM
-from incidents.statements.services import draft_statement, issue_statement
+from incidents.statements.services import draft_statement
 from printing.prose.filling import TO_FILL
 from records.sheets.kinds import KINDS
 from tests.councils.factories import meeting_of
 from tests.disclosures import letters, steps
 from tests.disclosures.factories import received
 from tests.incidents.factories import answered, known
+from tests.incidents.test_statements import issued
 from tests.records.factories import proposal_in
 from tests.reports import factories as reports
 
@@ -44,7 +45,7 @@ def issue_statements():
         for section in row.sections.all():
             section.text = section.text.replace(TO_FILL, "見本") or "見本"
             section.save_as(SYSTEM, action="edit_statement")
-        issue_statement(row, issued_on=day, lock=row.lock, on=TODAY, actor=SYSTEM, facts_checked=True)
+        issued(row, day, facts_checked=True)
 
 
 def convene():

@@ -607,9 +607,7 @@ def incident_with_apology():
     edit_tellings(case, values=call, on=TODAY, actor=user("shuno-tanto"))
     report = approved_statement("leak-report-prompt", "見本第109号")
     posted = Particulars(sent_on=TODAY, way=Way.LETTER)
-    issue_statement(
-        report, issued_on=TODAY, lock=report.lock, on=TODAY, actor=officer, records_telling=True, particulars=posted
-    )
+    issue_statement(report, lock=report.lock, on=TODAY, actor=officer, records_telling=True, particulars=posted)
     case.refresh_from_db()
     case = edited(case, "160名分", cause="宛名と中身の照合漏れ（見本）", actor=officer)
     words = {
@@ -617,7 +615,7 @@ def incident_with_apology():
         "public_summary": "口座振替の通知を、別の方の封筒に入れて送付しました。（見本）",
         "contact": case.contact,
     }
-    return word_incident(case, **words, names_checked=True, reason="", lock=case.lock, on=TODAY, actor=officer)
+    return word_incident(case, **words, names_checked=True, lock=case.lock, on=TODAY, actor=officer)
 
 
 def announced_incident():
@@ -642,14 +640,14 @@ def announced_incident():
     }
     case = incident(ANNOUNCED, "1200名分", facts, rule43_4="yes")
     summary = "納税通知書を、別の方の通知書と同じ封筒に入れて送付しました。（見本）"
-    checked = {"public_summary": summary, "names_checked": True, "reason": ""}
+    checked = {"public_summary": summary, "names_checked": True}
     case = word_incident(case, public_title=ANNOUNCED, contact=case.contact, **checked, lock=case.lock, **by)
     way = {"publication": Publication.AT_ONCE, "publication_ground": "対象者が多いため（見本）"}
-    case = decide_publication(case, **way, **checked, lock=case.lock, **by)
+    case = decide_publication(case, **way, **checked, reason="", lock=case.lock, **by)
     case = publish_incident(case, published_on=TODAY, lock=case.lock, **by)
     release = approved_statement("press-release", None, "", ANNOUNCED)
     posted = Particulars(sent_on=TODAY, way=Way.LETTER)
-    release = issue_statement(release, issued_on=TODAY, lock=release.lock, particulars=posted, **by)
+    release = issue_statement(release, lock=release.lock, particulars=posted, **by)
     post_release(release, names_checked=True, **by)
     return case
 

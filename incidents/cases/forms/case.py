@@ -8,7 +8,6 @@ from django import forms
 from django.forms.boundfield import BoundField
 from django.utils import timezone
 
-from common.explicit_answers import ask, was_asked
 from common.municipality import localize_lazy
 from common.validators import long_text
 from common.wareki import PartialDate, Precision
@@ -83,8 +82,6 @@ class ReportIncidentForm(FirstContactForm, IncidentForm, ConditionalForm):
 
     department = forms.ModelChoiceField(label="報告する課", queryset=Department.objects.none(), empty_label=None)
     token = token_field()
-    # Tells this page from a program written for a release in which 発覚日 could be left out.
-    asks_noticed_on = forms.CharField(widget=forms.HiddenInput, required=False, initial="1")
     field_order = (
         "department", "title", "kind", "actor", "department_knew_on", "outsourcing", "occurred_on", "noticed_on",
         "summary", "persons", "persons_certainty", "data_items", *_RADIO_ROWS, "payment_means", "cause", "cause_code",
@@ -101,7 +98,7 @@ class ReportIncidentForm(FirstContactForm, IncidentForm, ConditionalForm):
         self._offer_departments(actor)
         self.order_fields(self.field_order)  # the contract is added after the declared fields
         ask_company(self)
-        self.fields["noticed_on"].required = not self.is_bound or "asks_noticed_on" in self.data
+        self.fields["noticed_on"].required = True
         self._fit_one_screen()
         self._reveal_follow_ups()
 
@@ -156,9 +153,7 @@ class ReportIncidentForm(FirstContactForm, IncidentForm, ConditionalForm):
         ]
 
     def clean_outsourcing(self) -> Any:
-        """A released POST is taken as it is."""
-        if "asks_noticed_on" in self.data:
-            _check_contract(self.cleaned_data["outsourcing"], self.cleaned_data.get("actor"))
+        _check_contract(self.cleaned_data["outsourcing"], self.cleaned_data.get("actor"))
         return self.cleaned_data["outsourcing"]
 
     def arguments(self) -> dict[str, Any]:
@@ -217,7 +212,6 @@ class EditIncidentForm(SummaryForm, ItemsForm, IncidentForm):
         self.order_fields(self.field_order)
         self.ask_item_change(incident, "data_items")
         self.ask_about_summary(incident)
-        ask(self.fields["departments"], required=False)
         self.fields["outsourcing"].offer(OutsourcingVersion.owned_by([incident.department_id]))
         ask_company(self, incident)
         if incident.publication not in PUBLISHING:
@@ -245,9 +239,9 @@ class EditIncidentForm(SummaryForm, ItemsForm, IncidentForm):
         return shown | {"departments": sharing.written(incident.departments.filter(is_removed=False))}
 
     def clean_outsourcing(self) -> Any:
-        """A stored pair stays, and so does that of a released POST, which has no `recovery_note`."""
+        """A stored pair stays."""
         contract, actor = self.cleaned_data["outsourcing"], self.cleaned_data.get("actor")
-        if "recovery_note" in self.data and (contract, actor) != (self.incident.outsourcing, self.incident.actor):
+        if (contract, actor) != (self.incident.outsourcing, self.incident.actor):
             _check_contract(contract, actor)
         return contract
 
@@ -261,7 +255,7 @@ class EditIncidentForm(SummaryForm, ItemsForm, IncidentForm):
     def clean_is_one_holder(self) -> bool:
         """Another 実施機関 owes its own reports, so its persons must not be added to these."""
         is_confirmed: bool = self.cleaned_data["is_one_holder"]
-        if was_asked(self, "departments") and not is_confirmed:
+        if not is_confirmed:
             self.other_department = added_from_other_organ(self.incident, self.cleaned_data.get("departments", []))
         if self.other_department:
             self.fields["is_one_holder"].widget = forms.CheckboxInput()
@@ -289,7 +283,7 @@ class EditIncidentForm(SummaryForm, ItemsForm, IncidentForm):
 
 
 class LackingFactsForm(EditIncidentForm):
-    """不足項目の入力: the fields of `asked` alone, each required; a question may be answered 未確認."""
+    """不足項目の入力: the fields of `asked` alone, each required."""
 
     SECTIONS = ()
 
@@ -302,12 +296,8 @@ class LackingFactsForm(EditIncidentForm):
         else:
             self.count_names = ()
         self.fields = {name: field for name, field in self.fields.items() if name in kept}
-        self.optional_notes = self.optional_notes | dict.fromkeys(OPEN_QUESTIONS, "")
         for name in self.fields.keys() & set(asked):
-            if name in OPEN_QUESTIONS:
-                self.fields[name].widget = forms.RadioSelect(choices=self.fields[name].widget.choices)
-            else:
-                self.fields[name].required = True
+            self.fields[name].required = True
 
     def clean(self) -> dict[str, Any]:
         super().clean()
@@ -326,6 +316,6 @@ class LackingFactsForm(EditIncidentForm):
         """The service's arguments; what is not asked stays as it is."""
         counts = self.incident.quantities.filter(is_removed=False, counted=Counted.AFFECTED)
         self.cleaned_data.setdefault("quantities", [figures.of(row) for row in counts])
-        if "persons" not in self.fields or "persons" not in self.data:
+        if "persons" not in self.fields:
             self.cleaned_data["handled"] = None
         return super().arguments()

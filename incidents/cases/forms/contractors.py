@@ -2,7 +2,6 @@
 
 from django.core.exceptions import ValidationError
 
-from common.explicit_answers import ask, was_asked
 from incidents.cases.contractors import period_of_incident
 from incidents.cases.forms.facts import IncidentForm
 from incidents.models import Incident
@@ -14,11 +13,8 @@ _CONTRACT = "outsourcing"
 
 def ask_company(form: IncidentForm, incident: Incident | None = None) -> None:
     """Add the question behind the contract. A suggested line that names the company has answered it."""
-    ask(form.fields[_CONTRACT], required=False)
     periods = periods_of(_contract_key(form, incident))
-    # A released program does not know the question, and leaves the stored answer as it is.
-    is_released = form.is_bound and not was_asked(form, _CONTRACT) and COMPANY not in form.data
-    if len(periods) < 2 or is_released:
+    if len(periods) < 2:
         return
     names = list(form.fields)
     form.fields[COMPANY] = CompanyField(periods, required=True)

@@ -14,7 +14,7 @@ from incidents.cases import figures
 from incidents.cases.figures import Figure
 from incidents.models import Certainty, Counted, Quantity
 from incidents.models.quantities import PERSONS, person_rows, split_breakdown, total_persons
-from web.forms import CaseForm, text_box
+from web.forms import CaseForm
 
 SPARE_ROWS = 6  # that 「…を追加」 can give without a script
 _MOST_ROWS = 100
@@ -22,8 +22,6 @@ _COLUMNS = ("kind", "what", "value", "unit", "certainty")
 # A further row prints as it is typed, so it has no qualifier until one is chosen.
 _QUALIFIERS = [("", "（なし）"), *(choice for choice in Certainty.choices if choice[0] != Certainty.EXACT)]
 _ROW_FIELD = re.compile(r"count_([0-9]{1,3})_(?:kind|what|value|unit|certainty)")
-# The fields in which a program written for an earlier release sends the figures as text.
-_TEXT_FIELDS = {"quantities": "件数・人数", "handled": "取扱数"}
 
 
 class RowKind(models.TextChoices):
@@ -112,8 +110,6 @@ class CountForm(CaseForm):
         self.optional_notes["persons"] = "分かる場合は必須"
         self.optional_notes["persons_certainty"] = "人数を入力した場合は必須"
         self.fields |= fields
-        for name in _TEXT_FIELDS.keys() & self.data.keys():
-            self.fields[name] = text_box(_TEXT_FIELDS[name], 2, required=False)
 
     @property
     def first_fields(self) -> list[BoundField]:
@@ -132,7 +128,7 @@ class CountForm(CaseForm):
     @property
     def has_new_counts(self) -> bool:
         """Tell whether a page was sent with other figures than the stored ones."""
-        if "persons" not in self.data:
+        if not self.is_bound:
             return False
         return any(self.fields[name].has_changed(self[name].initial, self[name].data) for name in self.count_names)
 
@@ -140,28 +136,14 @@ class CountForm(CaseForm):
         super().clean()
         if self.count_names and not self.errors.keys() & set(self.count_names):
             affected, handled = self._entered_figures()
-            self._take("quantities", affected, Counted.AFFECTED)
-            self._take("handled", handled, Counted.HANDLED)
+            self.cleaned_data |= {"quantities": affected, "handled": handled}
         return self.cleaned_data
 
     def _stored(self, counted: Counted) -> list[Quantity]:
         return [row for row in self.stored_counts if row.counted == counted]
 
-    def _take(self, name: str, entered: list[Figure], counted: Counted) -> None:
-        """Text takes the place of the entered figures, where a program sent some."""
-        if name not in self.fields:
-            self.cleaned_data[name] = entered
-        elif name not in self.errors:
-            stored = figures.written(self._stored(counted))
-            try:
-                self.cleaned_data[name] = figures.read_whole(self.cleaned_data[name], stored)
-            except ValueError as refusal:
-                self.add_error(name, str(refusal))
-
     def _entered_figures(self) -> tuple[list[Figure], list[Figure]]:
         """Return the affected and the handled figures. Rows that nobody touched stay exactly as they are stored."""
-        if "persons" not in self.data:
-            return [], []
         if not self.has_new_counts:
             affected = [figures.of(row) for row in self._stored(Counted.AFFECTED)]
             return affected, [figures.of(row) for row in self._stored(Counted.HANDLED)]

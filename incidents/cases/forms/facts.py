@@ -35,7 +35,6 @@ from web.forms import ECHO, text_box
 
 NOT_KNOWN = ("", "（未確認）")
 ACCOUNT_TEXTS = ("recovery_note", "finder", "media", "remarks")  # first asked while a paper is written
-_ASKED_LATER = ("risks_property", "is_wrongful", *HARMS, *ACCOUNT_TEXTS, "payment_means")  # older clients omit them
 UNKNOWN = "unknown"  # of a radio button, which would open chosen if its value were empty
 _KNOWN = {"": None, UNKNOWN: None, "yes": True, "no": False}
 # What may be true, false or not known yet, and how one says each.
@@ -184,6 +183,4 @@ class IncidentForm(CountForm):
     def values(self) -> dict[str, Any]:
         """What a service takes of EDITABLE."""
         given = {name: value for name, value in self.cleaned_data.items() if name in EDITABLE}
-        unsent = [name for name in _ASKED_LATER if name not in self.data]
-        given |= {name: _KNOWN[given[name]] for name in OPEN_QUESTIONS if name in given}
-        return {name: value for name, value in given.items() if name not in unsent}
+        return given | {name: _KNOWN[given[name]] for name in OPEN_QUESTIONS if name in given}

@@ -4,7 +4,7 @@ from typing import Any
 
 from django import forms
 
-from common.explicit_answers import ask, question, was_asked
+from common.explicit_answers import question
 from common.fields import PartialDateFormField
 from incidents.cases.actors import possible_makers
 from incidents.cases.forms.counts import CountField
@@ -27,9 +27,7 @@ _MEANS = (Means.PHONE, Means.VISIT, Means.LETTER, Means.MAIL, Means.OTHER)
 class FirstContactForm(CaseForm):
     """The stylesheet shows the details only once somebody was told, and `told_by` only beside an outside 発生元."""
 
-    persons_told = ask(
-        forms.ChoiceField(label="本人への連絡", choices=_ANSWERS, required=False, widget=AskingSelect), required=False
-    )
+    persons_told = forms.ChoiceField(label="本人への連絡", choices=_ANSWERS, required=False, widget=AskingSelect)
     told_means = forms.ChoiceField(
         label="連絡の方法",
         choices=[("", "選択してください"), *((means.value, means.label) for means in _MEANS)],
@@ -48,7 +46,7 @@ class FirstContactForm(CaseForm):
         super().clean()
         given = self.cleaned_data
         if not given.get("persons_told"):
-            if was_asked(self, "persons_told") and (given.get("told_on") or given.get("told_persons")):
+            if given.get("told_on") or given.get("told_persons"):
                 self.add_error("persons_told", "本人への連絡を選択するか、連絡した日と人数を空欄にしてください。")
             return given
         if given.get("told_means") == "":
@@ -66,7 +64,7 @@ class FirstContactForm(CaseForm):
         makers = possible_makers(given.get("actor", ""))
         if not makers:
             given["told_by"] = ""  # the page has hidden it
-        elif given["told_by"] not in makers and (given["told_by"] or was_asked(self, "told_by")):
+        elif given["told_by"] not in makers:
             names = "、".join(str(MAKERS[kind]) for kind in makers)
             self.add_error("told_by", f"連絡の実施主体（{names}）を選択してください。")
 

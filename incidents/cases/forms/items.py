@@ -2,16 +2,12 @@
 
 from typing import Any
 
-from django import forms
-
 from common.follow_ups import FollowUpField, require_answer
 from incidents.cases.services.items import ItemChange, items_differ
 from incidents.models import Incident
 from web.forms import CaseForm
 
 ANSWER = "item_change"
-# Tells the page from a program written before the question existed, whose change counts as an addition.
-MARKER = "asks_item_change"
 
 
 class ItemsForm(CaseForm):
@@ -27,7 +23,6 @@ class ItemsForm(CaseForm):
         self._stored_items = incident.data_items
         order = list(self.fields)
         order.insert(order.index(items_field) + 1, ANSWER)
-        self.fields[MARKER] = forms.CharField(widget=forms.HiddenInput, required=False, initial="1")
         self.fields[ANSWER] = FollowUpField(
             "項目の変更の内容",
             ItemChange.choices,
@@ -39,8 +34,7 @@ class ItemsForm(CaseForm):
     def clean(self) -> dict[str, Any]:
         super().clean()
         items = self.cleaned_data.get(self._items_field)
-        is_sent = self._items_field in self.data and MARKER in self.data
-        if items is None or not is_sent or not self._changes_items(items):
+        if items is None or not self._changes_items(items):
             return self.cleaned_data
         if not items:  # whatever was entered next would count as the first items
             self.add_error(self._items_field, "入力済みの項目は、空欄にできません。正しい項目を入力してください。")

@@ -21,7 +21,7 @@ _IF_REPORTED = {"reason": "外部に報告した再発防止策の場合は必�
 
 
 class MeasureForm(CaseForm):
-    """再発防止策の登録. A program of an earlier release sends no 担当課, and need not give a day."""
+    """再発防止策の登録."""
 
     optional_notes = {"due_on": "完了していない場合は必須", "department": "", **_IF_REPORTED}
 
@@ -58,15 +58,13 @@ class MeasureForm(CaseForm):
     def clean(self) -> None:
         """A day for what is not done."""
         days = [self.cleaned_data.get(name, True) for name in ("due_on", "done_on")]
-        if "department" in self.data and not any(days):
+        if not any(days):
             self.add_error("due_on", _NO_DAY)
 
     def arguments(self) -> dict[str, Any]:
         """The service's arguments."""
         given = dict(self.cleaned_data)
         values = {name: given.pop(name) for name in MEASURE_FIELDS}
-        if "department" not in self.data:
-            del values["department"]
         return given | {"values": values}
 
 
@@ -122,17 +120,17 @@ class CloseIncidentForm(CaseForm):
             asked = {"due_on": bool(undated), "done_on": self.has_undated_measure}
             self.fields = {name: field for name, field in self.fields.items() if asked.get(name)}
         if self.has_undated_substitute:
-            self.fields["due_on"].required = "due_on" in self.data or not self.is_bound
+            self.fields["due_on"].required = True
 
     def clean(self) -> None:
-        """Measures with their day, or the reason why there are none. A program may send no field at all."""
+        """Measures with their day, or the reason why there are none."""
         given = self.cleaned_data
-        needs_day = given.get("measures") or (self.has_undated_measure and "due_on" in self.data)
+        needs_day = given.get("measures") or self.has_undated_measure
         if needs_day and not any(given.get(name, True) for name in ("due_on", "done_on")):
             self.add_error("due_on", _NO_DAY)
         if given.get("due_on") and given.get("done_on") and not self.has_undated_substitute:
             self.add_error("done_on", _BOTH_DAYS)
         if given.get("due_on") and self.occurred_on and given["due_on"] < self.occurred_on:
             self.add_error("due_on", "再発防止策の期限は、事故の発生日以降の日にしてください。")
-        if "measures" in self.data and given.get("measures") == given.get("reason") == "":
+        if given.get("measures") == given.get("reason") == "":
             self.add_error("measures", "再発防止策か、再発防止策を定めない理由を入力してください。")

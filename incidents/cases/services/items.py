@@ -1,5 +1,6 @@
 """Counts the changes to an incident's items, by the answer of whoever made them."""
 
+from django.core.exceptions import ValidationError
 from django.db import models
 
 from incidents.models import Incident
@@ -18,11 +19,13 @@ def items_differ(before: str, now: str) -> bool:
     return before.split() != now.split()
 
 
-def count_item_change(incident: Incident, before: str, answer: str = "") -> None:
-    """Count the change from the items `before` on the unsaved incident. Without an answer, an item was added."""
+def count_item_change(incident: Incident, before: str, answer: str) -> None:
+    """Count the change from the items `before` on the unsaved incident. Raises ValidationError without an answer."""
     if not before.strip() or not items_differ(before, incident.data_items):
         return
-    if answer == ItemChange.REMOVED:
+    if answer == ItemChange.ADDED:
+        incident.item_additions += 1
+    elif answer == ItemChange.REMOVED:
         incident.item_removals += 1
     elif answer != ItemChange.REWORDED:
-        incident.item_additions += 1
+        raise ValidationError({"item_change": "個人情報の項目を変更しました。項目の変更の内容を選択してください。"})

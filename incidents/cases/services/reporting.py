@@ -122,14 +122,14 @@ def edit_incident(
     names_checked: bool = False,
     fills_gaps: bool = False,
     item_change: str = "",
-    summary_holds: bool | None = None,
+    summary_holds: bool = True,
 ) -> Incident:
     """事故の編集: `values` of EDITABLE; `departments`: all 所管 in their order, `handled` (None of them: as they are).
 
     `on`: today. What everybody reads of a published case is changed with a `reason`; before that, too, it is looked
     through for names. The public page stays as it is. Raises StaleEdit, PublishedWords, NamesStaff, LooksLikeName,
     ValidationError (days in the wrong order or to come). An edit that only `fills_gaps` needs no reason.
-    `item_change` is an ItemChange; without it, changed items count as added.
+    `item_change` is the ItemChange that changed items need.
     `summary_holds` says whether the published summary is still true.
     """
     incident = locked(incident, actor, "edit_incident")

@@ -171,12 +171,10 @@ class EditIncidentView(IncidentFormView):
 
     @cached_property
     def asked(self) -> list[str]:
-        """The fields that the step named by `?only=` lacks; none for the whole form."""
-        purpose = self.url_query.get("only")
-        if purpose not in (lacking.DUTIES, lacking.CLOSING):
+        """The fields that the closing lacks, with `?only=closing`; none for the whole form."""
+        if self.url_query.get("only") != lacking.CLOSING:
             return []
-        find = lacking.for_duties if purpose == lacking.DUTIES else lacking.for_closing
-        return list(find(self.object, duties_of(self.object, self.today)))
+        return list(lacking.for_closing(self.object, duties_of(self.object, self.today)))
 
     @property
     def title(self) -> str:

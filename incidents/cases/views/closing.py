@@ -2,10 +2,6 @@
 
 from typing import Any
 
-from django.forms import BaseForm
-from django.http import HttpResponse
-
-from common.views import go_to
 from dispatches.steps import UNDER_WAY
 from incidents.cases.forms.measures import CloseIncidentForm
 from incidents.cases.promises import Promise, promises_of
@@ -15,7 +11,6 @@ from incidents.duties.standing import duties_of
 from incidents.models import StatementSection, StatementStatus
 from incidents.statements.completion import MEASURES, unlisted_measures
 from incidents.statements.joint_releases import readable
-from web.refusals import refusals_as_message
 
 
 class CloseIncidentView(IncidentFormView):
@@ -41,11 +36,3 @@ class CloseIncidentView(IncidentFormView):
             "incident": self.object,
             "notice": duties_of(self.object, self.today).notice,
         }
-
-    def form_valid(self, form: BaseForm) -> HttpResponse:
-        """With nothing typed it responds as the button that it was."""
-        if any(form.cleaned_data.values()):
-            return super().form_valid(form)
-        with refusals_as_message(self.request):
-            return self.succeed(self.call_service())
-        return go_to(self.request, self.get_back_url())

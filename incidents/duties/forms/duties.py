@@ -15,8 +15,6 @@ from web.forms import CaseForm, day_box, text_box
 
 _STRAY = "「該当」と判定されていますが、この発覚日と所管では対象外の号です。事故または判定を修正してください。"
 _NO_MY_NUMBER = "特定個人情報を含まないため、いずれの号も「非該当」とします。含む場合は、先に事故を編集してください。"
-# Tells the page, which says so, from a released POST, which answers only the heads that it names.
-_RULES_OUT = "rules_out_my_number"
 
 
 class Part(NamedTuple):
@@ -41,11 +39,8 @@ class AnswerDutiesForm(CaseForm):
         self.optional_notes = {"reportable_reason": "日を入力する場合は必須"}
         if not for_office:
             del self.fields["reportable_on"], self.fields["reportable_reason"]
-        # A program may still answer a head that the page no longer asks.
-        self.unasked = [question for question in duties.ruled_out if f"reply_{question.head.code}" not in self.data]
+        self.unasked = list(duties.ruled_out)
         self.asked = [question for question in duties.answerable if question not in self.unasked]
-        if self.unasked:
-            self.fields[_RULES_OUT] = forms.BooleanField(widget=forms.HiddenInput, required=False, initial=True)
         for question in self.asked:
             article, code = question.head.article, question.head.code
             self.fields[f"reply_{code}"] = forms.ChoiceField(
@@ -108,10 +103,8 @@ class AnswerDutiesForm(CaseForm):
             for code in (question.head.code for question in self.asked)
             if given[f"reply_{code}"]
         }
-        if given.get(_RULES_OUT):
-            answers |= {question.head.code: question.suggestion for question in self.unasked if not question.is_settled}
-        is_asked = "reportable_on" in given and "reportable_on" in self.data
-        reportable = (given["reportable_on"], given["reportable_reason"]) if is_asked else None
+        answers |= {question.head.code: question.suggestion for question in self.unasked if not question.is_settled}
+        reportable = (given["reportable_on"], given["reportable_reason"]) if "reportable_on" in given else None
         return {"answers": answers, "lock": given["lock"], "reportable": reportable}
 
 
@@ -172,11 +165,11 @@ class ExemptNoticeForm(CaseForm):
         return measure
 
     def clean(self) -> None:
-        """A day for a measure that is not done. A released POST sends none."""
+        """A day for a measure that is not done."""
         given = self.cleaned_data
         is_done = self.data.get("done_on") or given.get("measure") == self.initial.get("done_measure")
         is_to_do = given.get("exemption") and given.get("measure") and not is_done
-        if is_to_do and "due_on" in self.data and not given.get("due_on", True):
+        if is_to_do and not given.get("due_on", True):
             self.add_error("due_on", "通知に代わる措置の期限か、実施した日を入力してください。")
 
 

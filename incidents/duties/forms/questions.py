@@ -3,7 +3,6 @@
 from copy import copy
 from typing import Any
 
-from django import forms
 from django.forms.boundfield import BoundField
 
 from common import explicit_answers
@@ -25,8 +24,6 @@ _FACT_QUESTIONS = {
 
 class DutyQuestionsForm(RowForm, CountForm):
     """A fact is asked once, however many heads rest on it. A head is asked only where no fact can settle it."""
-
-    adopts_suggestions = forms.BooleanField(widget=forms.HiddenInput, initial=True)
 
     def __init__(self, *args: Any, incident: Incident, duties: Duties, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)

@@ -4,7 +4,7 @@ from typing import Any
 
 from django import forms
 
-from common.explicit_answers import ask, question, was_asked
+from common.explicit_answers import question
 from files.forms import CheckedFileField
 from incidents.cases.actors import possible_makers
 from incidents.cases.forms.facts import day_box
@@ -80,14 +80,11 @@ class EditTellingForm(CaseForm):
         return shown | {"commission": commission, "lock": stamp(row)}
 
     def _values(self) -> dict[str, Any]:
-        """A released POST has no `reach`, `made_by` or `commission`."""
-        values = {name: self.cleaned_data[name] for name in (*TELLING_FIELDS, *({"reach"} & self.data.keys()))}
+        values = {name: self.cleaned_data[name] for name in (*TELLING_FIELDS, "reach")}
         if self.cleaned_data.get("made_by"):
             values["made_by"] = self.cleaned_data["made_by"]
-        if "commission" in self.data:
-            chosen = self.cleaned_data["commission"]
-            values |= {"is_commission": bool(chosen), "report_kind": "" if chosen == _OTHER_WORD else chosen}
-        return values
+        chosen = self.cleaned_data["commission"]
+        return values | {"is_commission": bool(chosen), "report_kind": "" if chosen == _OTHER_WORD else chosen}
 
     def arguments(self) -> dict[str, Any]:
         """The service's arguments."""
@@ -100,25 +97,24 @@ class TellingForm(EditTellingForm):
     optional_notes = {"persons": "不達のときは必須", "reach": "本人の人数を入力するときは必須"}
 
     lock = None  # type: ignore[assignment]
-    seen = forms.IntegerField(widget=forms.HiddenInput, required=False, min_value=0, max_value=MOST_PERSONS)
+    seen = forms.IntegerField(widget=forms.HiddenInput, min_value=0, max_value=MOST_PERSONS)
 
     def __init__(self, *args: Any, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
         self.fields["letter"] = CheckedFileField(label="送付文書", purpose=LETTER, required=False)
         self.fields["letter"].help_text += "登録後は差し替えできません。"
-        reach = ask(self.fields["reach"], required=False)
-        reach.choices = [("", "選択してください"), *Reach.choices, (_UNCOUNTED, "数えない")]
+        self.fields["reach"].choices = [("", "選択してください"), *Reach.choices, (_UNCOUNTED, "数えない")]
         if "made_by" in self.fields:
-            ask(self.fields["made_by"])
+            self.fields["made_by"].required = True
 
     def clean_reach(self) -> str:
         given = self.cleaned_data
         counts_persons = given.get("audience") == Audience.PERSONS and given.get("persons")
-        if counts_persons and was_asked(self, "reach") and not given["reach"]:
+        if counts_persons and not given["reach"]:
             raise forms.ValidationError("通知できたのか、届かなかったのかを、本人通知の区分で選択してください。")
         return "" if given["reach"] == _UNCOUNTED else given["reach"]
 
     def arguments(self) -> dict[str, Any]:
         """The service's arguments."""
         given = self.cleaned_data
-        return {"values": self._values(), "letter": given["letter"], "seen": given["seen"] or 0}
+        return {"values": self._values(), "letter": given["letter"], "seen": given["seen"]}

@@ -39,19 +39,18 @@ def edit_tellings(
 ) -> Telling:
     """報告・通知先の登録: `values` of TELLING_FIELDS; `letter`: the PDF that went out, kept as it is. `on`: today.
 
-    `values` may name `made_by`, and a `reach`; else persons who are told are taken to be owed ones. The same again (two
+    `values` may name `made_by`, and a `reach`, without which nobody counts as told. The same again (two
     clicks) gives the first back, unless the user has `seen` the rows up to its key. Raises ValidationError (told before
     there was anything to tell, or on a day to come; more persons than the group has), FileRefused.
     """
     incident = locked(incident, actor, "edit_tellings")
-    row = Telling(incident=incident, **{"reach": Reach.OWED, **values})
+    row = Telling(incident=incident, **values)
     _check(row, on)
     row.full_clean()
     for there in incident.tellings.in_use().filter(pk__gt=seen).select_related("letter"):
         if _is_same(there, row, letter):
             return there
-    if "reach" in values:
-        _require_room(row, on)
+    _require_room(row, on)
     if letter is not None:
         row.letter = store(letter.name, letter.content, actor=actor, purpose=LETTER)
     row.save_as(actor, action="edit_tellings")
@@ -78,7 +77,7 @@ def edit_telling(row: Telling, *, values: Mapping[str, Any], on: date, lock: int
     if _said_outside(row) != said:
         row.public_text = ""
         row.is_worded = False
-    if "reach" in values and (row.reach != reach or (row.persons or 0) > persons):
+    if row.reach != reach or (row.persons or 0) > persons:
         is_counted = reach in (Reach.OWED, Reach.ADDED, Reach.RETURNED) or reach == Reach.UNDELIVERED == row.reach
         _require_room(row, on, persons if is_counted and row.reach != Reach.TOLD else 0)
     letter = _letter_of(row)

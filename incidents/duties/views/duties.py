@@ -34,10 +34,9 @@ class AnswerDutiesView(IncidentFormView):
     template_name = "incidents/answer_duties.html"
 
     def prepare(self) -> None:
-        """`?only=open` asks what is still open. A released POST to the desk answers head by head."""
+        """`?only=open` asks what is still open."""
         super().prepare()
-        is_by_head = self.request.method == "POST" and "adopts_suggestions" not in self.request.POST
-        if self.url_query.get("only") == OPEN_ONLY and not is_by_head:
+        if self.url_query.get("only") == OPEN_ONLY:
             self.form_class = DutyQuestionsForm
             self.template_name = "incidents/duty_questions.html"
 

@@ -7,7 +7,6 @@ from django import forms
 from django.utils import timezone
 
 from common import municipality
-from common.explicit_answers import ask, was_asked
 from common.municipality import localize_lazy
 from common.text import row_number
 from common.validators import long_text, reason_text
@@ -127,8 +126,6 @@ class WordingForm(SummaryForm, OfferedLinesForm):
         max_value=MOST_PERSONS,
         help_text="誤って受け取った人の数です。事業者の数は、ここには入力せず、概要に記載します。",
     )
-    # A released POST lacks it, and all its lines were typed for the public.
-    offers_lines = forms.CharField(widget=forms.HiddenInput, required=False, initial="1")
     contact = text_box("問合せ先", 2, help_text="本人への通知とプレスリリースに記載します。")
     telephone = forms.CharField(label="問合せ先の電話番号", max_length=100)
     recovery_note = text_box(
@@ -150,18 +147,12 @@ class WordingForm(SummaryForm, OfferedLinesForm):
         required=False,
         help_text="対象の方自身が、他の方のアドレスが見えるメールを受信した場合に選択します。",
     )
-    reason = forms.CharField(widget=forms.HiddenInput, required=False, validators=[reason_text])  # a released POST's
 
     def __init__(self, *args: Any, incident: Incident, **kwargs: Any) -> None:
         super().__init__(*args, incident=incident, **kwargs)
         events = incident.events.in_use().exclude(strand=Strand.USAGE) if incident.has_private_note else ()
         self.lines = {f"line_{event.pk}": event for event in events}
         self.line_fields = [name for number, event in enumerate(events, 1) for name in self._offer_line(event, number)]
-        # The paper's own form offers the contacts. A released POST sends their lines here.
-        self.tellings = {f"telling_{row.pk}": row for row in incident.tellings.in_use()} if self.is_bound else {}
-        for name in self.tellings.keys() & self.data.keys():
-            self.fields[name] = text_box(str(self.tellings[name]), 2, required=False)
-            self.line_fields.append(name)
         if not (incident.telephone or incident.contact) and (telephone := last_telephone(incident)):
             self.initial["telephone"] = telephone
             self.fields["telephone"].help_text = "この課の前回の事故で入力した番号です。"
@@ -187,12 +178,10 @@ class WordingForm(SummaryForm, OfferedLinesForm):
         total = total_persons(quantities_of(incident))
         is_countless = incident.recipient in (Recipient.NOBODY, Recipient.UNSPECIFIED)
         is_needless = is_countless or incident.channel in _WITHOUT_RECEIVERS or (total and total.value == 1)
-        if is_needless and not incident.receivers and "receivers" not in self.data:
+        if is_needless and not incident.receivers:
             del self.fields["receivers"]
 
     def _ask_advice(self) -> None:
-        for name in _ADVICE:
-            ask(self.fields[name], required=False)
         # The answer to 事故の起き方 can turn a plain mail into one with visible addresses.
         may_be_open = self.incident.channel == Channel.MAIL and "way" in self.fields
         if not (self.incident.channel in wording.OPEN_ADDRESSES or may_be_open or self.incident.asks_deletion):
@@ -206,13 +195,8 @@ class WordingForm(SummaryForm, OfferedLinesForm):
         title = "　".join(filter(None, [f"経緯{number}", event.day.told(), event.time, event.text]))
         return self.offer_line(f"line_{event.pk}", title, "", event.text, event.public_text if event.is_worded else "")
 
-    def _confirmed_line(self, name: str) -> str:
-        return self.confirmed_line(name) if self.cleaned_data["offers_lines"] else self.cleaned_data[name]
-
     def _facts(self) -> dict[str, object]:
-        sent = set(_WORDING_FACTS) & self.fields.keys() & self.data.keys()
-        facts = {name: self.cleaned_data[name] for name in sent}
-        facts |= {name: self.cleaned_data[name] for name in _ADVICE if name in self.fields and was_asked(self, name)}
+        facts = {name: self.cleaned_data[name] for name in (*_WORDING_FACTS, *_ADVICE) if name in self.fields}
         way = self.cleaned_data.get("way")
         if way in (Channel.MAIL, Channel.MAIL_CC) and self.incident.channel in ("", Channel.MAIL):
             facts["channel"] = way
@@ -247,12 +231,11 @@ class WordingForm(SummaryForm, OfferedLinesForm):
 
     def arguments(self) -> dict[str, Any]:
         """The service's arguments."""
-        apart = {*self.line_fields, *_WORDING_FACTS, *_ADVICE, "offers_lines"}
+        apart = {*self.line_fields, *_WORDING_FACTS, *_ADVICE}
         given = {name: value for name, value in super().arguments().items() if name not in apart}
-        given["lines"] = {row.pk: self._confirmed_line(name) for name, row in self.lines.items() if name in self.data}
+        # A line that was added after the page was opened has not been seen, and is offered again.
+        given["lines"] = {row.pk: self.confirmed_line(name) for name, row in self.lines.items() if name in self.data}
         given["facts"] = self._facts()
-        if tellings := {row.pk: self.cleaned_data[name] for name, row in self.tellings.items() if name in self.data}:
-            given["tellings"] = tellings
         given["contact"] = clean(given["contact"])
         return given | {"public_summary": clean(given["public_summary"])}
 
@@ -319,8 +302,9 @@ class DecidePublicationForm(SummaryForm):
         return super().asks_what_happened() and not is_published(self.incident)
 
     def clean(self) -> None:
-        """The desk's one click and a released POST send no `way`."""
-        if "way" in self.data and self.cleaned_data.get("publication") in PUBLISHING:
+        """The desk's one click decides 直ちに公表 alone. The words are asked before it is published."""
+        is_one_click = self.cleaned_data.get("publication") == Publication.AT_ONCE and "way" not in self.data
+        if self.cleaned_data.get("publication") in PUBLISHING and not is_one_click:
             self.build_summary()
         if self.cleaned_data.get("publication") == HELD:
             for name, label in (("publication_ground", "保留する理由"), ("held_until", "保留を見直す日")):

@@ -2,8 +2,6 @@
 
 from typing import Any
 
-from django import forms
-
 from common.follow_ups import FollowUpField, require_answer
 from incidents.models import Incident
 from incidents.models.choices import RECOVERED
@@ -13,7 +11,6 @@ from incidents.publication.wording import public_words
 from web.forms import CaseForm
 
 ANSWER = "summary_holds"
-MARKER = "asks_summary_holds"  # a program that was written before the question existed does not send it
 _CHOICES = [("yes", "変更後も正しい"), ("no", "正しくなくなる（保存後に、公表内容を訂正する）")]
 
 
@@ -27,7 +24,6 @@ class SummaryForm(CaseForm):
         summary = (incident.published_facts or {}).get("content") or public_words(incident)
         order = list(self.fields)
         order.insert(order.index("recovery") + 1, ANSWER)
-        self.fields[MARKER] = forms.CharField(widget=forms.HiddenInput, required=False, initial="1")
         texts = [f"「{summary}」"]
         if incident.summary != summary:
             texts.append(
@@ -41,12 +37,12 @@ class SummaryForm(CaseForm):
         self.order_fields(order)
 
     @property
-    def summary_holds(self) -> bool | None:
-        return {"yes": True, "no": False}.get(self.cleaned_data.get(ANSWER, ""))
+    def summary_holds(self) -> bool:
+        return self.cleaned_data.get(ANSWER) != "no"
 
     def clean(self) -> dict[str, Any]:
         super().clean()
-        if ANSWER not in self.fields or MARKER not in self.data:
+        if ANSWER not in self.fields:
             return self.cleaned_data
         now = {**self._stated, "recovery": self.cleaned_data.get("recovery", self._stated["recovery"])}
         if self.cleaned_data.get("has_my_number") == "no":

@@ -195,21 +195,18 @@ def word_incident(
     on: date,
     actor: Actor,
     names_checked: bool = False,
-    reason: str = "",
     lines: Mapping[int, str] | None = None,
     facts: Mapping[str, object] | None = None,
-    tellings: Mapping[int, str] | None = None,
 ) -> Incident:
     """対外的な件名と概要, and by their keys the `lines` of the timeline; the public page stays as it is.
 
-    `tellings` are, by their keys, the lines that papers print for those. `facts` are other columns of the same form.
+    `facts` are other columns of the same form.
     Raises NamesStaff, LooksLikeName, StaleEdit, and DomainError for a summary that does not say what happened.
     """
     incident = locked(incident, actor, "word_incident")
     incident.check_lock(lock)
     texts = [("「対外的な件名」", public_title), ("「対外的な概要」", public_summary)]
     texts += [("「経緯」", text) for text in (lines or {}).values()]
-    texts += [("「報告・通知先」", text) for text in (tellings or {}).values()]
     texts.append(("「問合せ先の電話番号」", str((facts or {}).get("telephone", ""))))
     if is_bare(public_summary):
         raise DomainError("概要が定型文のままです。何が、どのように、どのような相手に渡ったかを入力してください。")
@@ -217,14 +214,12 @@ def word_incident(
     if not names_checked and (names := names_told(texts)):
         raise LooksLikeName(names)
     require_present_figures(incident, public_summary)
-    store_public_lines(incident, lines or {}, tellings or {}, actor, "word_incident")
-    if contact != incident.contact and "telephone" not in (facts or {}):  # a program's contact has its number in it
-        incident.telephone = ""
+    store_public_lines(incident, lines or {}, {}, actor, "word_incident")
     before = present_facts(incident)
     incident.public_title, incident.public_summary, incident.contact = public_title, public_summary, contact
     if is_published(incident):
         keep_published(incident, before)
-    return incident.store_as(actor, action="word_incident", reason=reason, has_private_note=True, **facts or {})
+    return incident.store_as(actor, action="word_incident", has_private_note=True, **facts or {})
 
 
 @transaction.atomic

@@ -4,6 +4,8 @@ from django.contrib import admin
 
 from audits.models import Audit
 from audits.views.plans import AuditListView
+from audits.visibility import hides_result
+from organization.http import SignedInRequest
 from web.list_admin import ListAdmin
 from web.register_admin import RegisterAdminMixin
 
@@ -16,3 +18,9 @@ class AuditAdmin(RegisterAdminMixin, ListAdmin):
     actions = []
     columns = AuditListView.columns
     list_display = ["fiscal_year"]
+
+    def has_view_permission(self, request: SignedInRequest, obj: Audit | None = None) -> bool:  # type: ignore[override]
+        """The page of a row and its history show the 所見."""
+        if obj is not None and hides_result(obj, request.user):
+            return False
+        return super().has_view_permission(request, obj)

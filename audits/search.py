@@ -5,9 +5,9 @@ from collections.abc import Collection, Iterable, Mapping, Sequence
 from datetime import date
 from typing import Any
 
-from django.db.models import QuerySet
+from django.db.models import Q, QuerySet
 
-from audits.models import Audit, AuditAnswer, AuditFinding, Auditor, Training, TrainingKind
+from audits.models import Audit, AuditAnswer, AuditFinding, Auditor, AuditStatus, Training, TrainingKind
 from common.wareki import format_date
 from organization import rules
 from organization.models import Department, User
@@ -56,11 +56,12 @@ def register_documents() -> None:
 
 
 def build_audits(identities: Collection[int]) -> Iterable[Document]:
-    """An audit's own words, those who audit, what was confirmed, and what was found and put right."""
+    """An audit's own words, those who audit, and once it is settled, what was confirmed, found and put right."""
     rows = list(Audit.objects.filter(pk__in=identities).select_for_update().order_by("pk"))
     parts = _parts(identities)
     for row in rows:
-        lines = [Line("監査対象", row.name), Line("年度", row.year_label), Line("所見", row.remarks), *parts[row.pk]]
+        remarks = row.remarks if row.status == AuditStatus.SETTLED else ""
+        lines = [Line("監査対象", row.name), Line("年度", row.year_label), Line("所見", remarks), *parts[row.pk]]
         yield _document(row, [*lines, Line("取りやめた理由", row.drop_reason)])
 
 
@@ -109,10 +110,11 @@ def _shown(row: Audit | Training, on: date | None, whom: str, state: str, words:
 def _parts(identities: Collection[int]) -> Mapping[int, list[Line]]:
     """By audit the lines of its parts."""
     found: dict[int, list[Line]] = defaultdict(list)
+    is_settled = Q(audit__status=AuditStatus.SETTLED)
     rows: tuple[tuple[QuerySet[Any], Mapping[str, str]], ...] = (
         (Auditor.objects.in_use(), {"name": "監査員"}),
-        (AuditAnswer.objects.all(), {"evidence": "確認資料"}),
-        (AuditFinding.objects.standing(), {"text": "指摘事項", "improvement": "改善の内容"}),
+        (AuditAnswer.objects.filter(is_settled), {"evidence": "確認資料"}),
+        (AuditFinding.objects.standing().filter(is_settled), {"text": "指摘事項", "improvement": "改善の内容"}),
     )
     for each, labels in rows:
         for audit, *texts in each.filter(audit__in=identities).order_by("pk").values_list("audit", *labels):

@@ -27,6 +27,7 @@ class Progress:
     findings: Sequence[AuditFinding]
     user: User
     may: Collection[str]
+    hides_result: bool
 
     @property
     def is_settled(self) -> bool:
@@ -42,7 +43,10 @@ class Progress:
         """None for an audit that was cancelled."""
         if self.audit.status == AuditStatus.DROPPED:
             return []
-        found = [self._plan(), self._team(), self._results(), self._findings(), self._settling(), self._follow_up()]
+        writing_up = (
+            [self._awaited_result()] if self.hides_result else [self._results(), self._findings(), self._settling()]
+        )
+        found = [self._plan(), self._team(), *writing_up, self._follow_up()]
         return [*found, self._paper()] if rules.may(self.user, "draft_audit_paper") else found
 
     def _plan(self) -> Step:
@@ -60,10 +64,18 @@ class Progress:
         )
         return Step(title, note=note, button=button)
 
+    def _precheck(self) -> Link:
+        query = f"?as_of={format_date(self.audit.held_on, 'short')}" if self.audit.held_on else ""
+        return Link("事前点検", reverse("audit_precheck", args=[self.audit.pk]) + query)
+
+    def _awaited_result(self) -> Step:
+        note = "結果、所見および指摘事項は、確定の後に表示します。"
+        due = None if self.audit.held_on else self.audit.planned_on
+        return Step("監査の実施と結果の確定", note=note, links=[self._precheck()], due=due, is_event=True)
+
     def _results(self) -> Step:
         title, audit = "監査の実施と結果の入力", self.audit
-        query = f"?as_of={format_date(audit.held_on, 'short')}" if audit.held_on else ""
-        links = [Link("事前点検", reverse("audit_precheck", args=[audit.pk]) + query)]
+        links = [self._precheck()]
         if audit.held_on and not self.gaps.unanswered:
             links += self._link("answer_audit", "結果を編集")
             return Step(title, done=True, note=f"{format_date(audit.held_on)}に実施", links=links)

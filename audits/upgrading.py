@@ -6,10 +6,13 @@ from typing import Any
 from django.db import DEFAULT_DB_ALIAS
 from django.utils import timezone
 
+from audits.models import Audit, AuditStatus
+from audits.search import AUDIT
 from audits.services.items import name_registers, replace_sample_items
 from common import newer
 from history.keys import WrongKeys
 from history.writing import SYSTEM
+from search import writing
 
 logger = logging.getLogger(__name__)
 
@@ -18,6 +21,8 @@ def after_migrate(using: str, **kwargs: Any) -> None:
     """Receiver of `post_migrate`; does nothing before the last migration is applied."""
     if using != DEFAULT_DB_ALIAS or not newer.is_migrated():
         return
+    # Earlier releases let the audited 課 find a result that was not settled.
+    writing.renew_stored(AUDIT, Audit.objects.exclude(status=AuditStatus.SETTLED).values("pk"))
     try:
         replace_sample_items(actor=SYSTEM, on=timezone.localdate())
         name_registers(actor=SYSTEM)

@@ -3,10 +3,12 @@
 from django.contrib import admin
 from django.db.models import Q, QuerySet
 
+from councils import visibility
 from councils.meetings.views.meetings import MeetingListView
 from councils.models import AgendaItem, Appointment, Meeting, Member, Minutes
 from incidents.models import Incident
 from organization.admin_filters import SectionFilter
+from organization.models import User
 from records.models import Proposal
 from web.list_admin import ListAdmin
 from web.register_admin import RegisterAdminMixin
@@ -52,6 +54,11 @@ class MinutesAdmin(RegisterAdminMixin, ListAdmin):
     sheet, print_route = "minutes", "print_minutes"
     list_display = ["title", "status", "settled_on", "published_on"]
     list_filter = [SectionFilter, "status"]
+
+    def get_printable(self, user: User, rows: QuerySet[Minutes]) -> QuerySet[Minutes]:
+        """The kept PDF holds the closed speech too."""
+        rows = super().get_printable(user, rows)
+        return rows if visibility.reads_all(user) else rows.exclude(pk__in=visibility.with_closed_speech())
 
     def rows_of(self, departments: set[int]) -> Q:
         return Q(meeting__items__in=_items_of(departments))

@@ -2,9 +2,11 @@
 
 from collections import defaultdict
 from collections.abc import Collection, Iterable, Mapping, Sequence
+from dataclasses import replace
 from datetime import date
 from typing import Any
 
+from councils import visibility
 from councils.models import AgendaItem, Meeting, MeetingPaper, Minutes, MinutesStatus, Outcome, Utterance
 from organization import rules
 from organization.models import User
@@ -33,7 +35,11 @@ def register_documents() -> None:
             identities=lambda: AgendaItem.objects.filter(is_removed=False),
             build=build,
             touched={
-                AgendaItem: lambda rows: [row.pk for row in rows],
+                # Closing an item also takes its speech from those that had one vote with it.
+                AgendaItem: lambda rows: [
+                    *(row.pk for row in rows),
+                    *_of_meetings([row.meeting_id for row in rows if not row.is_public]),
+                ],
                 Outcome: lambda rows: [row.item_id for row in rows],
                 Utterance: lambda rows: [row.item_id for row in rows if row.item_id],
                 MeetingPaper: lambda rows: [row.item_id for row in rows],
@@ -43,14 +49,17 @@ def register_documents() -> None:
                 Minutes: lambda rows: _of_meetings([row.meeting_id for row in rows]),
                 Meeting: lambda rows: _of_meetings([row.pk for row in rows]),
             },
-            drafts=lambda user: AgendaItem.objects.none().values("pk"),
+            drafts=lambda user: visibility.readable_items(user).values("pk"),
             present=present,
         )
     )
 
 
 def build(identities: Collection[int]) -> Iterable[Document]:
-    """An item's title, outcome, conditions, dissent, papers, and what was said where the 要録 is settled."""
+    """An item's title, outcome, conditions, dissent, papers, and what was said where the 要録 is settled.
+
+    What was said in closed session is a second document, which only its readers find.
+    """
     items = AgendaItem.objects.filter(pk__in=identities, is_removed=False)
     items = items.select_related("meeting__body", "consultation", "outcome")
     said, papers = _said(identities), _papers(identities)
@@ -58,20 +67,30 @@ def build(identities: Collection[int]) -> Iterable[Document]:
         outcome = getattr(item, "outcome", None)
         lines = [Line("会議", f"{item.meeting}　{item.consultation or ''}"), Line("説明担当課", item.presenter)]
         lines.append(Line("論点", item.point))
+        opinions = []
         if outcome is not None and not outcome.is_undone:
             lines += [
                 Line("結果", f"{outcome.label}　{outcome.phrase}"),
                 Line("付された条件", outcome.conditions),
-                Line("付帯意見", outcome.opinion),
-                Line("反対の意見", outcome.dissent),
             ]
-        lines += papers[item.pk] + said[item.pk]
-        yield Document(Audience.STAFF, item.pk, item.title, lines=[line for line in lines if line.text.strip()])
+            opinions = [Line("付帯意見", outcome.opinion), Line("反対の意見", outcome.dissent)]
+        if item.is_closed:
+            lines += papers[item.pk]
+            if closed := _filled(opinions + said[item.pk]):
+                # Without a title, so that a search for the title finds the item once.
+                yield Document(Audience.DRAFT, item.pk, "", lines=closed, version=item.pk)
+        else:
+            lines += opinions + papers[item.pk] + said[item.pk]
+        yield Document(Audience.STAFF, item.pk, item.title, lines=_filled(lines))
+
+
+def _filled(lines: Iterable[Line]) -> list[Line]:
+    return [line for line in lines if line.text.strip()]
 
 
 def present(user: User, identities: Collection[int], versions: Collection[int], day: date) -> Presented:
     """How hits are shown: the item with its meeting and what came of it."""
-    rows = AgendaItem.objects.filter(pk__in=identities, is_removed=False)
+    rows = AgendaItem.objects.filter(pk__in=[*identities, *versions], is_removed=False)
     found = {}
     for item in rows.select_related("meeting__body", "consultation", "outcome"):
         outcome = getattr(item, "outcome", None)
@@ -84,7 +103,8 @@ def present(user: User, identities: Collection[int], versions: Collection[int], 
             state="in_force" if settled else "scheduled",
             state_words=outcome.label if outcome is not None and settled else "未審議",
         )
-    return (found if rules.may(user, "view_agenda") else {}), {}
+    closed = {pk: replace(found[pk], title=f"{found[pk].title}（非公開の審議）") for pk in versions if pk in found}
+    return (found, closed) if rules.may(user, "view_agenda") else ({}, {})
 
 
 def _said(identities: Collection[int]) -> Mapping[int, list[Line]]:
@@ -92,8 +112,10 @@ def _said(identities: Collection[int]) -> Mapping[int, list[Line]]:
     together = voted_together(identities)
     rows = Utterance.objects.filter(item__in=together, kind="", is_removed=False, minutes__status__in=_READ)
     found: dict[int, list[Line]] = defaultdict(list)
-    for item, speaker, text in rows.order_by("position", "pk").values_list("item", "speaker", "text"):
-        for asked in together[item]:
+    columns = ("item", "item__is_public", "item__meeting__is_public", "speaker", "text")
+    for item, is_item_public, is_meeting_public, speaker, text in rows.order_by("position", "pk").values_list(*columns):
+        # Items that had one vote may have different readers.
+        for asked in together[item] if is_item_public and is_meeting_public else {item}:
             found[asked].append(Line(f"（{speaker}）", text))
     return found
 

@@ -1,22 +1,24 @@
-"""What an upgrade mends: earlier releases let all staff find the text of a paper that was back in its department."""
+"""What a migration mends: earlier releases let all staff find closed speech, and papers back in their department."""
 
 from typing import Any
 
 from django.db import DEFAULT_DB_ALIAS
 
 from common import newer
-from councils.models import MeetingPaper
+from councils import visibility
+from councils.minutes import search_minutes
+from councils.models import AgendaItem, MeetingPaper
 from councils.search import BEFORE_THE_COUNCIL, KIND
-from search import documents, writing
-from search.models import SearchDocument
+from search import writing
 
 
 def after_migrate(using: str, **kwargs: Any) -> None:
-    """`post_migrate`. Only documents that are there: an empty index is built when the server starts."""
+    """Receiver of `post_migrate`."""
     if using != DEFAULT_DB_ALIAS or not newer.is_migrated():
         return
     papers = MeetingPaper.objects.exclude(paper=None)
     closed = papers.exclude(paper__is_removed=False, paper__proposal__status__in=BEFORE_THE_COUNCIL)
-    stale = SearchDocument.objects.filter(kind=KIND, identity__in=closed.values("item"))
-    if items := list(stale.values_list("identity", flat=True)):
-        writing.renew(documents.kind_of(KIND), items)
+    writing.renew_stored(KIND, closed.values("item"))
+    closed_minutes = visibility.with_closed_speech()
+    writing.renew_stored(KIND, AgendaItem.objects.filter(meeting__in=closed_minutes.values("meeting")).values("pk"))
+    writing.renew_stored(search_minutes.KIND, closed_minutes.values("pk"))

@@ -114,10 +114,19 @@ def matches(kind: str, text: str, *, identity: str, registered: Q) -> Q:
     return (registered & Q(**{f"{identity}__in": staff})) | (~registered & Q(pk__in=drafts))
 
 
-def documents_of(kind: str, identities: Collection[int]) -> dict[int, SearchDocument]:
-    """The documents for all staff, by identity; one statement, titles and passages only."""
+def matches_drafts(kind: str, text: str, actor: Actor) -> Q:
+    """Match the rows in whose DRAFT document `actor` finds `text`, for a list that also holds rows out of sight."""
     renew_waiting()
-    rows = SearchDocument.objects.filter(kind=kind, identity__in=identities, audience=Audience.STAFF)
+    of_kind = documents.kind_of(kind)
+    return Q(pk__in=_keys(understand(text), Audience.DRAFT, of_kind.place)) & Q(pk__in=of_kind.drafts_of(actor))
+
+
+def documents_of(
+    kind: str, identities: Collection[int], audience: Audience = Audience.STAFF
+) -> dict[int, SearchDocument]:
+    """The documents for `audience`, by identity; one statement, titles and passages only."""
+    renew_waiting()
+    rows = SearchDocument.objects.filter(kind=kind, identity__in=identities, audience=audience)
     return {row.identity: row for row in rows.only("identity", "title", "passages")}
 
 

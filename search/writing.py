@@ -66,6 +66,12 @@ def renew(kind: DocumentKind, identities: Collection[int], *, everything: bool =
     return len(changed)
 
 
+def renew_stored(code: str, identities: models.QuerySet) -> None:
+    """Renew those of `identities` that have a document. An empty index is built when the server starts."""
+    stored = SearchDocument.objects.filter(kind=code, identity__in=identities)
+    _renew_all(documents.kind_of(code), set(stored.values_list("identity", flat=True)))
+
+
 def rebuild(progress: Callable[[str], None] = lambda line: None) -> dict[str, int]:
     """Every document anew, batch by batch; documents of what is no longer there go. How many there are, by kind."""
     renew_waiting()

@@ -94,8 +94,8 @@ class AuditFinding(CountedSaves, DepartmentScoped, TrackedModel, HasPage):
 
     @classmethod
     def owned_by(cls, departments: Iterable[int]) -> Q:
-        """A finding belongs to the department that was audited."""
-        return Q(audit__department__in=departments)
+        """A finding belongs to the department that was audited, once the result is settled."""
+        return Q(audit__department__in=departments, audit__status=AuditStatus.SETTLED)
 
     @classmethod
     def shared_with(cls, departments: Iterable[int]) -> Q:
@@ -108,9 +108,9 @@ class AuditFinding(CountedSaves, DepartmentScoped, TrackedModel, HasPage):
         return cls.shared_with(departments)
 
     @property
-    def department(self) -> Department:
-        """The department that was audited: it is told what becomes of the finding."""
-        return self.audit.department
+    def department(self) -> Department | None:
+        """The department that is told what becomes of the finding. Before the result is settled there is none."""
+        return self.audit.department if self.audit.status == AuditStatus.SETTLED else None
 
     @property
     def shown_state(self) -> ShownState:

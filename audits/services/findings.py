@@ -118,8 +118,9 @@ def move_finding_due(finding: AuditFinding, *, due_on: date, reason: str, actor:
     if due_on < on:
         raise ValidationError({"due_on": "改善の期限は、本日以後の日にしてください。"})
     row.store_as(actor, action="move_finding_due", reason=reason, due_on=due_on)
-    words = f"監査の指摘事項の改善の期限は、{format_date(due_on)}になりました。"
-    tell_department(row, words, on, actor, task="audit_findings")
+    if row.department is not None:
+        words = f"監査の指摘事項の改善の期限は、{format_date(due_on)}になりました。"
+        tell_department(row, words, on, actor, task="audit_findings")
     return row
 
 

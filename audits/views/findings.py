@@ -12,6 +12,7 @@ from audits.models import AuditFinding, AuditStatus
 from audits.services import findings as services
 from audits.views.base import LIST_PAGE, AuditFormView
 from audits.views.results import items_of
+from audits.visibility import require_visible_result
 from organization import rules
 from organization.models.departments import with_predecessors
 from web.columns import DATE, Column, state_column
@@ -68,6 +69,7 @@ class FindingListView(ListView):
 def view_auditfinding(request: HttpRequest, pk: int) -> HttpResponse:
     """指摘事項: what was found, how it was put right, and what may be done next."""
     finding = rules.find(_FINDINGS, request.user, "view_auditfinding", pk=pk)
+    require_visible_result(finding.audit, request.user, "view_auditfinding")
     may = rules.allowed(request.user, _ACTIONS, finding)
     settled = finding.audit.status == AuditStatus.SETTLED
     may -= {"edit_finding"} if settled else {"report_improvement"}
@@ -94,6 +96,11 @@ class AddFindingView(AuditFormView):
 class FindingFormView(ServiceFormView):
     queryset = _FINDINGS
     list_page = LIST_PAGE
+
+    def get_object(self) -> AuditFinding:
+        finding: AuditFinding = super().get_object()
+        require_visible_result(finding.audit, self.user, "view_auditfinding")
+        return finding
 
 
 class EditFindingView(FindingFormView):

@@ -10,6 +10,7 @@ from audits.models import Audit, AuditAnswer, AuditFinding, AuditStatus
 from audits.services.results import unsupported_items
 from audits.views.base import audits_with_parts
 from audits.views.results import items_of
+from audits.visibility import require_visible_result
 from common.wareki import format_date
 from organization import rules
 from organization.http import SignedInRequest
@@ -24,6 +25,7 @@ Table = tuple[str, list[tuple[str, bool]], list[list[str]]]  # heading, columns 
 def print_audit(request: SignedInRequest, pk: int) -> HttpResponse:
     """監査結果."""
     audit = rules.find(audits_with_parts(), request.user, "print_audit", pk=pk)
+    require_visible_result(audit, request.user, "print_audit")
     return _printed(request, audit, _result_title(audit), result_fragment(audit))
 
 
@@ -31,6 +33,7 @@ def print_audit(request: SignedInRequest, pk: int) -> HttpResponse:
 def print_improvement(request: SignedInRequest, pk: int) -> HttpResponse:
     """改善報告."""
     row = rules.find(AuditFinding.objects.select_related("audit", "item"), request.user, "print_improvement", pk=pk)
+    require_visible_result(row.audit, request.user, "print_improvement")
     return _printed(request, row, IMPROVEMENT, improvement_fragment(row))
 
 

@@ -18,6 +18,7 @@ from audits.services import results as services
 from audits.services.findings import add_finding
 from audits.steps import Progress
 from audits.views.base import AuditFormView, audits_with_parts
+from audits.visibility import hides_result, require_visible_result
 from common.views import as_of
 from organization import rules
 from web.editing import ActionView
@@ -36,7 +37,8 @@ _NOT_FOR_THE_AUDITED = {
 def view_audit(request: HttpRequest, pk: int) -> HttpResponse:
     """監査: the plan, the answer to each item with its evidence, the findings."""
     audit = rules.find(audits_with_parts(), request.user, "view_audit", pk=pk)
-    answers = {row.item_id: row for row in audit.answers.select_related("file")}
+    is_hidden = hides_result(audit, request.user)
+    answers = {} if is_hidden else {row.item_id: row for row in audit.answers.select_related("file")}
     may = rules.allowed(request.user, _ACTIONS, audit)
     if rules.may(request.user, "confirm_improvement"):
         may.add("confirm_improvement")
@@ -44,10 +46,11 @@ def view_audit(request: HttpRequest, pk: int) -> HttpResponse:
         may -= _NOT_FOR_THE_AUDITED
     context = {
         "audit": audit,
+        "is_hidden": is_hidden,
         "items": [(item, answers.get(item.pk)) for item in items_of(audit)],
         "unsupported": services.unsupported_items(audit),
         "may": may,
-        "steps": Progress(audit, audit.team, audit.found, request.user, may).steps(),
+        "steps": Progress(audit, audit.team, audit.found, request.user, may, is_hidden).steps(),
     }
     return render(request, "audits/audit.html", context)
 
@@ -62,7 +65,7 @@ def audit_precheck(request: HttpRequest, pk: int) -> HttpResponse:
         "audit": audit,
         "as_of": asked,
         "checked": checked,
-        "found": {one.text for one in audit.found},
+        "found": set() if hides_result(audit, request.user) else {one.text for one in audit.found},
         "may_find": rules.may_on(request.user, "add_finding", audit)
         and not is_own_audit(request.user, audit.department, timezone.localdate()),
         "total": sum(len(one.faults) for one in checked),
@@ -75,6 +78,11 @@ class AnswerAuditView(AuditFormView):
     service = services.answer_audit
     heading = "監査の結果の入力"
     template_name = "audits/answer_audit.html"
+
+    def get_object(self) -> Audit:
+        audit: Audit = super().get_object()
+        require_visible_result(audit, self.user, "answer_audit")
+        return audit
 
     def form_options(self) -> dict[str, Any]:
         audit, items = self.object, list(items_of(self.object))

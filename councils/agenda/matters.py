@@ -238,7 +238,16 @@ class Answer(Matter):
         return f"１　要対応事項\n{self.row.task}\n２　回答\n{self.row.answer}"
 
     def item(self) -> dict[str, Any]:
-        return super().item() | ({"presenter": self.row.department.name} if self.row.department else {})
+        """What was asked in closed session is answered in closed session, under a title that does not quote it."""
+        values = super().item()
+        if self.row.department:
+            values["presenter"] = self.row.department.name
+        item = self.row.utterance.item if self.row.utterance else self.row.item
+        for source in (item, self.row.meeting):
+            if source is not None and not source.is_public:
+                title = f"{self.row.meeting}の要対応事項への回答について"
+                return values | {"title": title, "is_public": False, "closed_ground": source.closed_ground}
+        return values
 
     def pdf(self, day: date) -> None:
         return None

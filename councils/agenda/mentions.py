@@ -6,7 +6,8 @@ from django.db.models import Exists, OuterRef, Q, QuerySet
 from django.template.loader import render_to_string
 from django.utils.safestring import SafeString, mark_safe
 
-from councils.models import AgendaItem, CouncilLetter, FollowUp, FollowUpStatus, MeetingStatus, Outcome
+from councils import visibility
+from councils.models import AgendaItem, CouncilLetter, FollowUp, FollowUpStatus, LetterKind, MeetingStatus, Outcome
 from councils.papers import filings
 from councils.papers.readiness import UNDER_WAY
 from organization import rules
@@ -28,6 +29,7 @@ class ItemMention:
     item: AgendaItem
     letters: list[CouncilLetter]
     follow_ups: list[FollowUp]
+    is_hidden: bool  # whether what was said on it is closed to the reader
 
     @property
     def outcome(self) -> Outcome | None:
@@ -59,7 +61,7 @@ def on_agendas(user: User, proposal: Proposal) -> SafeString:
     """
     if (proposal.status in _BEFORE and not proposal.deferred_on) or not rules.may(user, "view_agenda"):
         return mark_safe("")
-    found = _mentions(AgendaItem.objects.filter(proposal=proposal))
+    found = _mentions(AgendaItem.objects.filter(proposal=proposal), user)
     if not found:
         return mark_safe("")
     paper = filings.open_papers(proposal).first() if proposal.is_waiting else None
@@ -76,7 +78,7 @@ def on_proposal(user: User, proposal: Proposal) -> SafeString:
     """Show its points and the council's opinions where they cannot be missed."""
     if proposal.status in _BEFORE or not rules.may(user, "view_agenda"):
         return mark_safe("")
-    return _notes("councils/_record_mentions.html", Q(proposal=proposal), proposal.pk)
+    return _notes("councils/_record_mentions.html", Q(proposal=proposal), proposal.pk, user)
 
 
 def on_record(user: User, record: RecordVersion) -> SafeString:
@@ -87,32 +89,37 @@ def on_record(user: User, record: RecordVersion) -> SafeString:
     if record.is_change:
         earlier = timeline_of(record).versions(record).filter(pk__lt=record.pk)
         of_record |= Q(proposal__in=earlier.values("proposal"))
-    return _notes("councils/_record_panel.html", of_record, record.proposal_id)
+    return _notes("councils/_record_panel.html", of_record, record.proposal_id, user)
 
 
-def _notes(template: str, condition: Q, proposal_key: int) -> SafeString:
+def _notes(template: str, condition: Q, proposal_key: int, user: User) -> SafeString:
     has_opinion = Q(outcome__is_undone=False, outcome__opinion__gt="")
     items = AgendaItem.objects.filter(condition, ~Q(point="") | has_opinion)
     # Most proposals have none, and the query for their rows is long.
-    found = _mentions(items) if items.exists() else []
+    found = _mentions(items, user) if items.exists() else []
     if not found:
         return mark_safe("")
     return render_to_string(template, {"mentions": found, "proposal_key": proposal_key})
 
 
-def _mentions(rows: QuerySet[AgendaItem]) -> list[ItemMention]:
+def _mentions(rows: QuerySet[AgendaItem], user: User) -> list[ItemMention]:
     """A letter stands at the item from which it was drafted."""
     rows = rows.filter(is_removed=False).exclude(meeting__status=MeetingStatus.CANCELLED)
     rows = rows.select_related("meeting__body", "consultation", "block", "outcome").order_by("meeting__held_on", "pk")
     raised = FollowUp.objects.exclude(status=FollowUpStatus.DROPPED).select_related("department")
     items = list(rows.annotate(has_follow_ups=Exists(raised.filter(item=OuterRef("pk")))))
-    follow_ups = list(raised.filter(item__in=[item.pk for item in items if item.has_follow_ups]))  # mostly no query
-    letters = list(CouncilLetter.objects.in_force().filter(item__in=[item for item in items if item.consultation_id]))
+    follow_ups = []
+    if raising := [item.pk for item in items if item.has_follow_ups]:
+        follow_ups = list(rules.permitted(raised, user, "view_followup").filter(item__in=raising))
+    hidden = visibility.hidden_among(items, user)
+    letters = CouncilLetter.objects.in_force().filter(item__in=[item for item in items if item.consultation_id])
+    letters = letters.exclude(item__in=hidden, kind=LetterKind.OPINION)
     return [
         ItemMention(
             item,
             [letter for letter in letters if letter.item_id == item.pk],
             [follow_up for follow_up in follow_ups if follow_up.item_id == item.pk],
+            is_hidden=item.pk in hidden,
         )
         for item in items
     ]

@@ -3,8 +3,10 @@
 from collections import defaultdict
 from dataclasses import dataclass, field
 
+from councils import visibility
 from councils.models import AgendaItem, BlockKind, MinutesStatus, Outcome, Utterance
 from councils.search import BEFORE_THE_COUNCIL, voted_together
+from organization.models import User
 from records.models import Proposal
 from records.sheets.kinds import kind_of
 
@@ -22,9 +24,10 @@ class Similar:
     outcome: Outcome
     reasons: list[str]
     questions: list[Utterance] = field(default_factory=list)
+    dissent: str = ""
 
 
-def similar_to(proposal: Proposal) -> list[Similar]:
+def similar_to(proposal: Proposal, user: User) -> list[Similar]:
     """The 諮問 like `proposal`, the likest and then the newest first; at most MOST.
 
     Alike by what their records say: one business, one 相手方, one kind. Statements do not grow with the 諮問.
@@ -43,9 +46,13 @@ def similar_to(proposal: Proposal) -> list[Similar]:
     by_item = {one.item.pk: one for one in found}
     together = voted_together(by_item)
     asked = Utterance.objects.filter(item__in=together, is_removed=False, speaker="委員", minutes__status__in=_READ)
-    for said in asked.order_by("position", "pk"):
+    for said in asked.filter(item__in=visibility.readable_items(user)).order_by("position", "pk"):
         for pk in together[said.item_id]:
             by_item[pk].questions.append(said)
+    hidden = visibility.hidden_among([one.item for one in found], user)
+    for one in found:
+        if one.item.pk not in hidden:
+            one.dissent = one.outcome.dissent
     return found
 
 

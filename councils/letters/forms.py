@@ -4,8 +4,9 @@ from datetime import date
 
 from django import forms
 
-from common.validators import long_text
+from common.validators import long_text, reason_text
 from councils.keeping import UPLOADS
+from councils.letters import obstacles
 from councils.letters.drafting import SECTIONS
 from councils.models import CouncilLetter
 from dispatches import kinds
@@ -96,6 +97,11 @@ class ConfirmationForm(StepForm):
     confirmed_by = forms.CharField(
         label="確認した者", max_length=250, help_text="職務を代理する委員が確認したときは、書き換えます。"
     )
+
+    def __init__(self, *, letter: CouncilLetter, **kwargs: object) -> None:
+        super().__init__(**kwargs)
+        if obstacles.member_names(letter):
+            self.fields["reason"] = text_box("委員の氏名を残す理由", validators=[reason_text])
 
 
 class IssueForm(StepForm):

@@ -2,6 +2,7 @@
 
 from councils.agenda.lawful import lacks_ground
 from councils.letters import drafting, queries
+from councils.minutes.member_names import names_in
 from councils.models import AgendaItem, CouncilLetter, LetterKind
 from printing.prose.filling import has_blank
 
@@ -53,6 +54,18 @@ def unfinished_text(letter: CouncilLetter) -> str:
         if has_blank(text) or (field.name == sections[0] and not text.strip()):
             return f"「{field.verbose_name}」に、未記入の箇所があります。編集して入力してください。"
     return ""
+
+
+def member_names(letter: CouncilLetter) -> str:
+    """The sender is left out, since the chair signs by name. An attached PDF has none of these texts."""
+    if not letter.is_opinion or letter.upload_id:
+        return ""
+    texts = [getattr(letter, name) for name in ("title", "correction_note", *drafting.SECTIONS[letter.kind])]
+    names = names_in(texts, queries.items_of(letter.consultation).values_list("meeting", flat=True))
+    if not names:
+        return ""
+    remedy = "編集してください" if letter.is_draft else "訂正の書類を作成してください"
+    return f"答申書の中に、委員の氏名があります（{'、'.join(names)}）。除く場合は、{remedy}。"
 
 
 def to_publication(letter: CouncilLetter) -> str:

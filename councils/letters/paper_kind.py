@@ -6,7 +6,7 @@ from datetime import date
 from django.db.models import Case, QuerySet, Value, When
 
 from common.wareki import format_date
-from councils.letters import drafting, queries
+from councils.letters import drafting, obstacles, queries
 from councils.letters.services import drafts, issues
 from councils.letters.steps import next_url
 from councils.models import CouncilLetter, Distribution, LetterKind, MeetingPaper, MeetingStatus
@@ -77,6 +77,8 @@ class CouncilLetters(PaperKind):
         issues.require_ready(row)
 
     def cautions(self, row: CouncilLetter) -> Iterator[str]:
+        if names := obstacles.member_names(row):
+            yield names
         if not row.document_number:
             yield "文書番号は、未入力です。決裁すると、番号なしで発出されます。"
         if row.upload_id:

@@ -52,6 +52,7 @@ def view_councilletter(request: SignedInRequest, pk: int) -> HttpResponse:
     }
     if rules.may(request.user, issues.ACTION):
         context["steps"] = letter_steps(letter)
+        context["member_names"] = obstacles.member_names(letter)
         if queries.with_conditions().filter(pk=pk).exists():
             context |= {"offers_conditions": True, "follow_ups": letter.item.follow_ups.all()}
     return render(request, "councils/letter.html", context)
@@ -142,6 +143,7 @@ class LetterPreviewView(LetterFormView):
             "fragment": sheet_html(letter.sheet_code, letter),
             "flagged_files": flagged([letter.upload]),
             "may": rules.allowed(self.user, _ACTIONS, letter),
+            "member_names": obstacles.member_names(letter),
         }
 
 
@@ -164,6 +166,7 @@ class EditLetterView(LetterFormView):
 
 class ConfirmOpinionView(LetterPreviewView):
     form_class = forms.ConfirmationForm
+    form_takes = {"letter": "object"}
     service = drafts.confirm_opinion
     heading = "会長の確認の記録"
     submit_label = "記録"

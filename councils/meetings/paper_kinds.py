@@ -17,6 +17,7 @@ from councils.meetings.sheets import CODE as NOTICE_SHEET
 from councils.meetings.sheets import notice_values
 from councils.minutes import editions
 from councils.minutes import sheets as minutes_sheet
+from councils.minutes.cautions import cautions_of
 from councils.minutes.changes import minutes_changes
 from councils.minutes.services import minutes as minutes_services
 from councils.models import Appointment, Convocation, Meeting, MeetingStatus, Minutes, Utterance
@@ -165,6 +166,9 @@ class PublishedMinutes(PaperKind):
         sheet = sheets.get(minutes_sheet.CODE)
         layout = sheets.layout_for(sheet, row, today=row.meeting.held_on)
         return sheet_use(layout.as_mapping(), row.meeting.held_on, lambda: sheet.values(row))
+
+    def cautions(self, row: Minutes) -> list[str]:
+        return cautions_of(row)
 
     def changes(self, row: Minutes, dispatch: Dispatch) -> list[ChangedFact]:
         return minutes_changes(row)

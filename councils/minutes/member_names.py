@@ -1,4 +1,6 @@
-"""Finds members' names within what was said, which would tell readers who the unnamed 「委員」 was."""
+"""Finds members' names in minutes and in a 答申書, which would tell readers who the unnamed 「委員」 was."""
+
+from collections.abc import Iterable
 
 from common.text import name_key
 from councils.models import Member, Minutes
@@ -9,13 +11,18 @@ _ADDRESSES = ("委員", "副会長", "会長", "さん", "先生", "氏", "様")
 
 
 def member_names_in(minutes: Minutes) -> list[str]:
-    """Return each as 「山田委員」. Imported minutes and those of earlier releases stay as they are."""
+    """Imported minutes and those of earlier releases stay as they are."""
     if not minutes.follows_record:
         return []
     rows = minutes.utterances.filter(is_removed=False).exclude(kind=LineKind.HEADING).exclude(item__is_public=False)
-    text = name_key("。".join(rows.values_list("text", flat=True)))
+    return names_in(rows.values_list("text", flat=True), [minutes.meeting_id])
+
+
+def names_in(texts: Iterable[str], meetings: Iterable[int]) -> list[str]:
+    """Return each member of `meetings` whom the texts name, as 「山田委員」."""
+    text = name_key("。".join(texts))
     found = []
-    for member in Member.objects.filter(appointments__attendances__meeting=minutes.meeting_id):
+    for member in Member.objects.filter(appointments__attendances__meeting__in=meetings):
         endings = [*_ADDRESSES, *filter(None, [member.given_name, member.bracketed])]
         for surname in (member.surname, *(former["surname"] for former in member.former_names)):
             found += [surname + ending for ending in endings if name_key(surname + ending) in text]

@@ -5,10 +5,14 @@ from collections.abc import Collection, Iterable, Mapping, Sequence
 from datetime import date
 from typing import Any
 
+from django.db.models import QuerySet
+
+from councils import visibility
 from councils.minutes import editions
 from councils.minutes.sheets import public_said
 from councils.models import AgendaItem, Meeting, Minutes, MinutesStatus, Utterance
 from councils.models.minutes import LineKind
+from history.writing import Actor
 from organization import rules
 from organization.models import User
 from search.documents import Document, DocumentKind, Line, Presented, Shown, register, register_public
@@ -37,11 +41,16 @@ def register_documents() -> None:
             identities=Minutes.objects.all,
             build=build,
             touched=touched,
-            drafts=lambda user: Minutes.objects.none().values("pk"),
+            drafts=_with_readable_closed_speech,
             present=present,
         )
     )
     register_public(KIND, build_public, touched)
+
+
+def _with_readable_closed_speech(actor: Actor) -> QuerySet:
+    rows = Minutes.objects.all() if visibility.reads_all(actor) else Minutes.objects.none()
+    return rows.values("pk")
 
 
 def build(identities: Collection[int]) -> Iterable[Document]:
@@ -50,9 +59,13 @@ def build(identities: Collection[int]) -> Iterable[Document]:
     said = Utterance.objects.filter(minutes__in=identities, item=None, is_removed=False).order_by("position", "pk")
     for minutes, speaker, text in said.values_list("minutes", "speaker", "text"):
         between[minutes].append(Line(f"（{speaker}）", text))
-    for minutes in Minutes.objects.filter(pk__in=identities, status__in=_READ):
+    for minutes in Minutes.objects.filter(pk__in=identities, status__in=_READ).select_related("meeting"):
         heads = [Line("場所", minutes.place), Line("出席者", f"{minutes.members}　{minutes.ward_side}")]
-        lines = [line for line in heads if line.text.strip()] + between[minutes.pk]
+        lines = [line for line in heads if line.text.strip()]
+        if minutes.meeting.is_public:
+            lines += between[minutes.pk]
+        elif between[minutes.pk]:
+            yield Document(Audience.DRAFT, minutes.pk, "", lines=between[minutes.pk], version=minutes.pk)
         yield Document(Audience.STAFF, minutes.pk, minutes.title, lines=lines)
 
 
@@ -84,7 +97,7 @@ def public_texts(rows: Collection[Minutes]) -> Mapping[int, list[tuple[str, str]
 
 def present(user: User, identities: Collection[int], versions: Collection[int], day: date) -> Presented:
     """How hits are shown: the 要録 with the day of its meeting."""
-    rows = rules.permitted(Minutes.objects.filter(pk__in=identities), user, "view_minutes")
+    rows = rules.permitted(Minutes.objects.filter(pk__in=[*identities, *versions]), user, "view_minutes")
     found = {
         minutes.pk: Shown(
             title=minutes.title,
@@ -96,7 +109,7 @@ def present(user: User, identities: Collection[int], versions: Collection[int], 
         )
         for minutes in rows.select_related("meeting__body")
     }
-    return found, {}
+    return found, found
 
 
 def _of_meetings(meetings: Sequence[Any]) -> list[int]:

@@ -1,7 +1,7 @@
 """会議要録 as a sheet (print_sheet code `minutes`): the layout of the 要録 of 2013-01-17 (domain §6.8)."""
 
 import re
-from collections.abc import Iterable, Mapping
+from collections.abc import Collection, Iterable, Mapping
 from copy import copy
 from typing import Any
 
@@ -29,12 +29,17 @@ def values(minutes: Minutes) -> Mapping[str, Any]:
 
     A line of the record also has its `kind`. The title of unsettled minutes ends with （案）.
     """
+    return {**head_values(minutes), "said": [_printed(row) for row in arranged(minutes)]}
+
+
+def head_values(minutes: Minutes) -> dict[str, Any]:
+    """Return all of `values` but what was said."""
     shown = copy(minutes)
     vars(shown).update(following_headings(minutes))
     head = _head(shown)
     if not minutes.settled_on:
         head["title"] = head["title"].removesuffix(DRAFT_MARK) + DRAFT_MARK
-    return {**head, "said": [_printed(row) for row in arranged(minutes)]}
+    return head
 
 
 def _printed(row: Utterance) -> dict[str, Any]:
@@ -62,7 +67,13 @@ def public_values(minutes: Minutes) -> Mapping[str, Any]:
 
 
 def public_said(utterances: Iterable[Utterance]) -> list[dict[str, Any]]:
-    """[{speaker, paragraphs, begins}] of one 要録 in its order (read with `item`), without closed items.
+    """Return what residents read of one 要録, whose rows were read with `item`."""
+    rows = list(utterances)
+    return said_without(rows, {row.item.pk for row in rows if row.item and not row.item.is_public})
+
+
+def said_without(utterances: Iterable[Utterance], hidden: Collection[int]) -> list[dict[str, Any]]:
+    """[{speaker, paragraphs, begins}] in their order; of a `hidden` item, only that it was closed.
 
     `begins` is the key of the item whose first utterance it is.
     """
@@ -71,7 +82,7 @@ def public_said(utterances: Iterable[Utterance]) -> list[dict[str, Any]]:
     for one in utterances:
         begins = None if one.item_id in told else one.item_id
         told.add(one.item_id)
-        if one.item is None or one.item.is_public:
+        if one.item_id not in hidden:
             found.append(_printed(one) | {"begins": begins})
         elif begins:
             words = f"「{one.item}」は、非公開で審議しました。"

@@ -1,14 +1,18 @@
 """次第: the blocks and items of a meeting, and the 諮問 whose numbers no reordering changes."""
 
+from collections.abc import Iterable
+
 from django.core.exceptions import ValidationError
 from django.db import models
-from django.db.models import Q
+from django.db.models import Exists, OuterRef, Q, Value
+from django.db.models.functions import Concat, Replace, StrIndex
 
 from common.validators import reason_text
 from councils.models.bodies import Body
 from councils.models.meetings import Meeting, OfMeeting
 from history.locking import CountedSaves
 from history.models import TrackedModel
+from organization.models import Department
 from records.models import Proposal
 
 
@@ -159,6 +163,32 @@ class AgendaItem(CountedSaves, OfMeeting, TrackedModel):
 
     def __str__(self) -> str:
         return self.title
+
+    @classmethod
+    def owned_by(cls, departments: Iterable[int]) -> Q:
+        """Match the items that one of `departments` presents: it owns the proposal, or the agenda names it.
+
+        A name that another department bore on the meeting's day names neither.
+        """
+        day = OuterRef(OuterRef("meeting__held_on"))
+        namesakes = Department.objects.filter(
+            Q(valid_from=None) | Q(valid_from__lte=day), Q(valid_to=None) | Q(valid_to__gt=day), name=OuterRef("name")
+        ).exclude(pk__in=departments)
+        dot = Value("・")
+        presenters = Concat(dot, Replace(OuterRef("presenter"), Value("、"), dot), dot, output_field=models.TextField())
+        name = Concat(dot, "name", dot, output_field=models.TextField())
+        named = Department.objects.alias(place=StrIndex(presenters, name)).filter(pk__in=departments, place__gt=0)
+        return Proposal.owned_by(departments, "proposal__") | Q(Exists(named.filter(~Exists(namesakes))))
+
+    @classmethod
+    def shared_with(cls, departments: Iterable[int]) -> Q:
+        """Every department reads what was said in public."""
+        return Q(is_public=True, meeting__is_public=True)
+
+    @property
+    def is_closed(self) -> bool:
+        """Say whether it is heard in closed session, by itself or with its whole meeting."""
+        return not (self.is_public and self.meeting.is_public)
 
     @property
     def lacks_number(self) -> bool:

@@ -107,5 +107,7 @@ class FollowUp(CountedSaves, DepartmentScoped, TrackedModel, HasPage):
 
     @classmethod
     def shared_with(cls, departments: Iterable[int]) -> Q:
-        """What was said in the council is open to all staff."""
-        return ~Q(pk__in=[])
+        """Match those that arose from what `departments` may read. An utterance may have moved to another item."""
+        readable = AgendaItem.objects.filter(AgendaItem.owned_by(departments) | AgendaItem.shared_with(departments))
+        by_own_item = Q(item__in=readable) | Q(item=None, meeting__is_public=True)
+        return Q(utterance__item__in=readable) | (Q(utterance__item=None) & by_own_item)

@@ -1,5 +1,6 @@
 """The letter that consults a body (諮問書), its written opinion (答申書), and the opinion's publication."""
 
+from collections.abc import Iterable
 from typing import ClassVar, Self
 from uuid import uuid4
 
@@ -97,6 +98,15 @@ class CouncilLetter(Dispatched, CountedSaves, FrozenOnceIssued, HasPage):
 
     def __str__(self) -> str:
         return f"諮問第{self.consultation_number}号の{self.get_kind_display()}"
+
+    @classmethod
+    def owned_by(cls, departments: Iterable[int]) -> Q:
+        return Q(item__in=AgendaItem.objects.filter(AgendaItem.owned_by(departments)))
+
+    @classmethod
+    def shared_with(cls, departments: Iterable[int]) -> Q:
+        """A 答申書 quotes the opinions that were given on its item, so it is closed with that item."""
+        return Q(kind=LetterKind.CONSULTATION) | Q(item__is_public=True, item__meeting__is_public=True)
 
     @property
     def is_opinion(self) -> bool:

@@ -17,6 +17,11 @@ def _desk(*states: str) -> dict[Role, Grant]:
 
 # A department sees its own audits and those that its people carry out.
 _SEE = {**{role: Grant(Scope.OWN_OR_SHARED) for role in DEPARTMENT}, **_desk()}
+# The result of its own audit it sees once that is settled. So does the office, which audits/visibility.py decides.
+_SEE_RESULT = {
+    **{role: Grant(Scope.OWN, frozenset({SETTLED}), besides=Grant(Scope.ADDRESSED)) for role in DEPARTMENT},
+    **_desk(),
+}
 
 
 def _team(state: str) -> dict[Role, Grant]:
@@ -27,7 +32,7 @@ def _team(state: str) -> dict[Role, Grant]:
 AUDITS: dict[str, Rule] = {
     "audit_list": page("監査の一覧", *DEPARTMENT, Role.OFFICE, Role.AUDITOR),
     "view_audit": Rule("監査の閲覧", _SEE),
-    "print_audit": Rule("監査結果の印刷", _SEE),
+    "print_audit": Rule("監査結果の印刷", _SEE_RESULT),
     "audit_precheck": Rule("監査の事前点検", _SEE),
     "plan_audit": Rule("監査の計画", _desk(), reverse="drop_audit"),
     "edit_audit": Rule("監査の計画の編集", _desk(PLANNED), only=EDITS),

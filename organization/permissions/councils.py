@@ -2,7 +2,7 @@
 
 from organization.permissions import finals
 from organization.permissions.finals import Cause
-from organization.permissions.grants import EDITS, READS, STAFF, Grant, Rule, own, ward
+from organization.permissions.grants import EDITS, READS, STAFF, Grant, Rule, Scope, own, ward
 from organization.permissions.states import SCHEDULED
 from organization.roles import Role
 
@@ -22,6 +22,8 @@ def keepers(*states: str) -> dict[Role, Grant]:
 
 
 _READ = {role: Grant() for role in [*STAFF, Role.SYSTEM]}
+# What was said on a 非公開 item is shared with no 課 but the one that presents it.
+_READ_UNLESS_CLOSED = {**{role: Grant(Scope.OWN_OR_SHARED) for role in STAFF}, **keepers(), Role.AUDITOR: ward()}
 
 MEETINGS = {
     "view_meeting": Rule("会議の閲覧", _READ),
@@ -166,7 +168,8 @@ MINUTES = {
     "view_minutes": Rule("会議要録の閲覧", _READ_MINUTES),
     "print_minutes": Rule("会議要録の印刷", _READ_MINUTES),
     "export_minutes": Rule("会議要録のWord出力", _READ_MINUTES),
-    "view_utterance": Rule("発言の閲覧", _READ_MINUTES),
+    # Its row is the item.
+    "read_speech": Rule("議題の発言・意見の閲覧", _READ_UNLESS_CLOSED),
     "save_minutes": Rule("会議要録の保存", keepers(DRAFT, CHECKING), only=EDITS),
     "edit_minutes": Rule("会議要録の見出しの編集", keepers(DRAFT, CHECKING), only=EDITS),
     "refresh_minutes": Rule("会議要録への最新の内容の反映", keepers(DRAFT, CHECKING, SETTLED), only=EDITS),
@@ -201,7 +204,11 @@ MINUTES = {
 }
 
 ISSUED = "issued"
-_READ_LETTERS = {**{role: ward(ISSUED) for role in STAFF}, **keepers(), Role.AUDITOR: ward()}
+_READ_LETTERS = {
+    **{role: Grant(Scope.OWN_OR_SHARED, frozenset({ISSUED})) for role in STAFF},
+    **keepers(),
+    Role.AUDITOR: ward(),
+}
 
 LETTERS = {
     "draft_consultation_letter": Rule("審議会の諮問書の作成", keepers(), reverse="drop_council_letter"),
@@ -232,7 +239,7 @@ LETTERS = {
 
 # The department that owes the answer writes it; the secretariat may in its place.
 FOLLOW_UPS = {
-    "view_followup": Rule("要対応事項の閲覧", _READ),
+    "view_followup": Rule("要対応事項の閲覧", _READ_UNLESS_CLOSED),
     "followup_list": Rule("要対応事項の一覧", _READ),
     "create_followup": Rule("要対応事項の登録", keepers(OPEN, CLOSED), reverse="drop_followup"),
     "edit_followup": Rule("要対応事項の編集", keepers("open"), only=EDITS),

@@ -10,7 +10,7 @@ from django.urls import reverse
 from django.utils import timezone
 
 from audits.independence import OwnDepartment
-from audits.models import Audit, AuditStatus, Register
+from audits.models import Audit, AuditItem, AuditStatus, Register
 from audits.services.findings import add_finding
 from audits.services.results import NotSettled, settle_audit
 from common import fiscal_year
@@ -165,3 +165,22 @@ def test_the_list_of_a_year_asks_the_same_statements_with_any_number_of_audits(o
         audit.save_as(SYSTEM, action="plan_audit")
     with django_assert_max_num_queries(14):
         assert len(office.get(reverse("audit_list")).context["rows"]) == 12
+
+
+@pytest.mark.parametrize("role", [Role.CLERK, Role.OFFICE])
+def test_the_audited_department_sees_only_the_plan_until_the_result_is_settled(client, role):
+    AuditItemFactory()
+    department = DepartmentFactory()
+    audit = answered(planned(department), ア="unmet")
+    finding = add_finding(audit, item=AuditItem.objects.get(), text="施錠がない", due_on=None, actor=SYSTEM, on=TODAY)
+    client.force_login(person(role, department))
+    closed = [("view_auditfinding", finding), ("print_improvement", finding), ("print_audit", audit)]
+
+    page = client.get(audit.get_absolute_url()).text
+    assert "監査予定日" in page
+    assert [words for words in ("施錠がない", "登録票を確認", ">行っていない", "1件") if words in page] == []
+    for name, row in [*closed, ("edit_finding", finding), ("withdraw_finding", finding), ("answer_audit", audit)]:
+        assert client.get(reverse(name, args=[row.pk])).status_code in (403, 404), name
+    settle_audit(audit, actor=SYSTEM, on=TODAY)
+    assert "施錠がない" in client.get(audit.get_absolute_url()).text
+    assert [client.get(reverse(name, args=[row.pk])).status_code for name, row in closed] == [200] * 3

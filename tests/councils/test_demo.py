@@ -25,11 +25,13 @@ from councils.models import (
     Term,
 )
 from councils.papers.packet import print_packet
+from organization.models import Role
 from printing import output, sheets
 from records.states import Status
 from tests.councils.packets import outline_of
 from tests.councils.test_import_minutes import SOURCE
 from tests.councils.test_precedents import found, signed_in, titles
+from tests.organization.factories import person
 from tests.printing.papers import fold, fonts_of, pages_of, text_of
 from tests.wards import standing_ward
 
@@ -155,7 +157,7 @@ def test_kinds_results_and_years_narrow_the_list():
 
 def test_a_file_finds_the_consultations_of_its_kind_and_business_with_the_questions_asked_then():
     item = Minutes.objects.get().meeting.items.get(consultation__number=10)
-    (first, *_) = similar_to(item.proposal)
+    (first, *_) = similar_to(item.proposal, person(Role.CLERK))
     assert first.item.consultation.number == 9
     assert SAME_KIND in first.reasons
     assert first.outcome.result == Result.BY_MAJORITY
@@ -164,7 +166,7 @@ def test_a_file_finds_the_consultations_of_its_kind_and_business_with_the_questi
 
 def test_what_was_said_about_two_consultations_together_belongs_to_both():
     item = Minutes.objects.get().meeting.items.get(consultation__number=9)
-    (other, *_) = [one for one in similar_to(item.proposal) if one.item.consultation.number == 10]
+    (other, *_) = [one for one in similar_to(item.proposal, person(Role.CLERK)) if one.item.consultation.number == 10]
     assert other.questions
 
 

@@ -69,7 +69,7 @@ def test_minutes_begin_with_what_the_meeting_knows(secretary, meeting):
     assert (report, heard) == (("", "報告（１）監査について"), ("", "報告（了承）"))
 
 
-def test_an_utterance_is_added_between_others_moved_on_edited_and_removed(secretary, meeting):
+def test_an_utterance_is_added_between_others_once(secretary, meeting):
     minutes = begin_minutes(meeting, actor=SYSTEM)
     first = minutes.utterances.first()
     given = {
@@ -81,18 +81,6 @@ def test_an_utterance_is_added_between_others_moved_on_edited_and_removed(secret
     assert [one.speaker for one in minutes.utterances.all()][1] == "委員"
     said = minutes.utterances.get(speaker="委員")
     assert added.headers["Location"].endswith(f"#said-{said.pk}")
-    assert secretary.get(page("edit_utterance", said)).context["form"]["text"].value() == "質問です。\n二つあります。"
-    secretary.post(page("edit_utterance", said), given | {"text": "質問です。", "lock": 0})
-    said.refresh_from_db()
-    assert said.text == "質問です。"
-    stale = secretary.post(page("edit_utterance", said), given | {"text": "ほかの質問です。", "lock": 0})
-    assert (stale.status_code, "ほかの質問です。" in stale.content.decode()) == (422, True)
-    secretary.post(page("move_utterance", said), {"to": "up"})
-    assert minutes.utterances.first() == said
-    secretary.post(page("move_utterance", said), {"to": "up"})
-    assert minutes.utterances.first() == said
-    secretary.post(page("remove_utterance", said))
-    assert "質問です。" not in secretary.get(page("view_minutes", minutes)).content.decode()
 
 
 def test_a_member_is_never_named_as_speaker(secretary, meeting):
@@ -156,9 +144,9 @@ def test_settled_minutes_are_not_written_in_until_they_are_sent_back_with_a_reas
     minutes = begin_minutes(meeting, actor=SYSTEM)
     secretary.post(page("send_minutes", minutes))
     secretary.post(page("settle_minutes", minutes), {"reason": ""})
-    said = minutes.utterances.first()
-    given = {"speaker": "委員", "text": "あとから", "lock": 0}
-    assert secretary.post(page("edit_utterance", said), given).status_code == 409
+    given = {"speaker": "委員", "text": "あとから", "token": uuid.uuid4()}
+    assert secretary.post(page("add_utterance", minutes), given).status_code == 409
+    assert not minutes.utterances.filter(text="あとから").exists()
     assert "発言内容" in secretary.get(page("view_minutes", minutes)).content.decode()
     assert secretary.post(page("return_minutes", minutes), {"reason": ""}).status_code == 422
     assert secretary.post(page("return_minutes", minutes), {"reason": "発言者の誤り"}).status_code == 303

@@ -61,10 +61,10 @@ def test_one_partner_counts_more_than_one_kind(meeting, outsourcing):
     for proposal in (other, like):
         item = consulted(meeting, proposal)
         settle_items(meeting, [item], result="approved", method="none", actor=SYSTEM)
-    similar = similar_to(accepted(OUTSOURCING))
+    similar = similar_to(accepted(OUTSOURCING), person(Role.CLERK))
     assert [one.item.proposal for one in similar] == [like, other]
     assert [one.reasons for one in similar] == [[SAME_PARTNER, SAME_KIND], [SAME_KIND]]
-    assert similar_to(accepted(LINKAGE)) == []
+    assert similar_to(accepted(LINKAGE), person(Role.CLERK)) == []
 
 
 def statements(client):

@@ -312,7 +312,6 @@ def minutes():
         Page("view_minutes", "shingikai", [written.pk]),
         Page("edit_minutes", "shingikai", [written.pk]),
         Page("add_utterance", "shingikai", [written.pk], query=f"?after={said.pk}"),
-        Page("edit_utterance", "shingikai", [said.pk]),
         Page("settle_minutes", "shingikai", [checked.pk]),
         Page("return_minutes", "shingikai", [checked.pk]),
         *[Page(name, "shingikai", [published.pk]) for name in ("correct_minutes", "unpublish_minutes")],

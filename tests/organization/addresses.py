@@ -37,7 +37,6 @@ STANDS_ON = {
     "council/members/#": "councils.Member",
     "council/minutes/#": "councils.Minutes",
     "council/proposals/#": "records.Proposal",
-    "council/utterances/#": "councils.Utterance",
     "departments/#": "organization.Department",
     "impact/activity/#": "registry.Activity",
     "impact/file/#": "file_register.PersonalFile",

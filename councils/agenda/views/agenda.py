@@ -28,7 +28,6 @@ from councils.agenda.forms import (
 )
 from councils.agenda.matters import waiting_for
 from councils.agenda.services import agenda as services
-from councils.agenda.services.carry_overs import add_carried_items
 from councils.agenda.services.matters import bring_matter
 from councils.agenda.sheets import CODE
 from councils.letters.drafting import issued_request
@@ -225,17 +224,6 @@ def _put(request: HttpRequest, meeting: Meeting, kind: str) -> HttpResponse:
                     number_file_papers(meeting, actor=request.user)
             messages.success(request, f"{len(chosen)}件を次第に追加しました。")
     return go_to(request, "view_agenda", pk=meeting.pk)
-
-
-class AddCarriedItemsView(MeetingActionView):
-    section = "view_agenda"
-    service = add_carried_items
-
-    def get_success_message(self, result: Any) -> str:
-        added = f"持ち越された議題を{len(result)}件追加しました。"
-        if self.object.papers.filter(item__in=result, is_ready=False).exists():
-            return f"{added}資料を複写したので、未確定のものを確認して確定してください。"
-        return added
 
 
 class RefreshAgendaView(MeetingActionView):

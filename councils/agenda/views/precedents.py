@@ -4,22 +4,25 @@ from typing import Any
 
 from django.db.models import Q, TextField
 from django.db.models.functions import Cast
-from django.http import HttpRequest, HttpResponse
+from django.http import HttpResponse
 from django.shortcuts import render
 from django.template.loader import render_to_string
 from django.views.decorators.http import require_GET
 
 from common.paging import ListPage
+from councils import visibility
 from councils.agenda.precedents import similar_to
 from councils.models import AgendaItem, MeetingStatus, Result, Subject
 from councils.search import BEFORE_THE_COUNCIL, KIND
 from organization import rules
+from organization.http import SignedInRequest
 from records.models import Ground, Proposal
 from records.models.grounds import CURRENT_GROUNDS
 from records.models.parts import WithPartner
 from records.sheets.kinds import KINDS
 from search import marking
-from search.queries import documents_of, matches
+from search.places import Audience
+from search.queries import documents_of, matches, matches_drafts
 from search.words import understand
 from web.columns import DATE, Column, Kind, extra_column
 from web.filters import Choices, SearchFilter, SelectFilter, YearParameter
@@ -53,7 +56,8 @@ class PrecedentListView(ListView):
     ordering = ["-meeting__held_on", "-meeting", "block__position", "position", "pk"]
     only = [
         "title", "point", "meeting__series", "meeting__number", "meeting__held_on", "meeting__body__short_name",
-        "consultation__number", "outcome__result", "outcome__phrase", "outcome__is_undone",
+        "consultation__number", "outcome__result", "outcome__phrase", "outcome__is_undone", "is_public",
+        "meeting__is_public",
     ]  # fmt: skip
     columns = [
         Column("議題", "title", link=lambda item: f"{_MEETING_URL(item)}#item-{item.pk}", below=_passages),
@@ -81,15 +85,21 @@ class PrecedentListView(ListView):
     def paginate(self, rows: Any) -> ListPage:
         """Each item with the `passages` in which the words were found."""
         page, query = super().paginate(rows), understand(self.values.get("q", ""))
-        documents = documents_of(KIND, [item.pk for item in page.rows]) if query else {}
+        documents = []
+        if query:
+            documents += documents_of(KIND, [item.pk for item in page.rows]).values()
+            closed = {item.pk for item in page.rows if item.is_closed} - visibility.hidden_among(page.rows, self.user)
+            documents += documents_of(KIND, closed, Audience.DRAFT).values()
         for item in page.rows:
-            item.passages = marking.passages(documents[item.pk], query, self.today, "") if item.pk in documents else []
+            own = [document for document in documents if document.identity == item.pk]
+            item.passages = [found for document in own for found in marking.passages(document, query, self.today, "")]
         return page
 
     def filter_q(self, rows: Any, words: str) -> Any:
         if not understand(words):
             return rows
-        return rows.filter(matches(KIND, words, identity="pk", registered=Q(is_removed=False)))
+        in_open_text = matches(KIND, words, identity="pk", registered=Q(is_removed=False))
+        return rows.filter(in_open_text | matches_drafts(KIND, words, self.user))
 
     def kind_choices(self) -> Choices:
         subjects = [(value, label) for value, label in Subject.choices if value != Subject.PROPOSAL]
@@ -131,7 +141,7 @@ class PrecedentListView(ListView):
 
 
 @require_GET
-def similar_consultations(request: HttpRequest, pk: int) -> HttpResponse:
+def similar_consultations(request: SignedInRequest, pk: int) -> HttpResponse:
     """類似の諮問 of a file."""
     proposal = rules.find(Proposal.objects.select_related("department"), request.user, "view_proposal", pk=pk)
-    return render(request, "councils/similar.html", {"proposal": proposal, "found": similar_to(proposal)})
+    return render(request, "councils/similar.html", {"proposal": proposal, "found": similar_to(proposal, request.user)})

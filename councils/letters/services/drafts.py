@@ -121,20 +121,27 @@ def take_facts(letter: CouncilLetter, made_from: Snapshot, actor: Actor) -> None
 
 @transaction.atomic
 def confirm_opinion(
-    letter: CouncilLetter, *, confirmed_on: date, confirmed_by: str, on: date, actor: Actor
+    letter: CouncilLetter, *, confirmed_on: date, confirmed_by: str, on: date, actor: Actor, reason: str = ""
 ) -> CouncilLetter:
-    """Record the chair's confirmation of the present words. Raises DomainError, FactsChanged, ValidationError."""
+    """Record the chair's confirmation of the present words. A member's name in them needs a `reason` to stay.
+
+    Raises DomainError, FactsChanged, ValidationError.
+    """
     letter = locked(letter, actor, "confirm_opinion")
     if not letter.is_opinion:
         raise DomainError("会長の確認を記録するのは、答申書のみです。")
     require_finished(letter)
+    if (names := obstacles.member_names(letter)) and not reason.strip():
+        raise DomainError(f"{names}残す場合は、その理由を入力してください。")
     first = letter.item.meeting.held_on
     if not first <= confirmed_on <= on:
         raise ValidationError({"confirmed_on": f"会議の日（{format_date(first)}）から本日までの日にしてください。"})
     if letter.upload is None:
         letter.paper_day = max(letter.paper_day, confirmed_on)
     letter.check_lock(letter.lock)
-    return letter.store_as(actor, action="confirm_opinion", confirmed_on=confirmed_on, confirmed_by=confirmed_by)
+    return letter.store_as(
+        actor, action="confirm_opinion", reason=reason, confirmed_on=confirmed_on, confirmed_by=confirmed_by
+    )
 
 
 @transaction.atomic

@@ -61,4 +61,4 @@ class MeetingPage:
         """Return the 要対応事項 of this and the body's earlier meetings that the council has not been told of."""
         rows = FollowUp.objects.filter(meeting__body=self.meeting.body_id, meeting__held_on__lte=self.meeting.held_on)
         rows = rows.filter(status__in=[FollowUpStatus.OPEN, FollowUpStatus.ANSWERED])
-        return rows.select_related("meeting__body")
+        return rules.permitted(rows, self.user, "view_followup").select_related("meeting__body")

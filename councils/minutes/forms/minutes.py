@@ -4,10 +4,12 @@ from typing import Any
 
 from django import forms
 
+from common.explicit_answers import question
 from common.forms import WardForm, WardModelForm
 from common.municipality import localize_lazy
 from common.validators import long_text, reason_text
 from councils.keeping import LIMIT
+from councils.minutes.closed_items import misplaced_speech_warning
 from councils.minutes.forms.ward_side import SpeakerFieldsForm
 from councils.minutes.services.minutes import HEADINGS, lacks_ward_side, needs_reason
 from councils.models import AgendaItem, Minutes
@@ -15,6 +17,8 @@ from files.kinds import MEGABYTE
 from web.forms import RowForm, area, text_box, token_field
 
 SPEAKERS = ["委員", "会長", "副会長"]
+_NOWHERE = "nowhere"
+_ELSEWHERE = "elsewhere"
 
 
 class HeadingsForm(WardModelForm):
@@ -38,9 +42,10 @@ class HeadingsForm(WardModelForm):
         return {"lock": given.pop("lock"), "values": given}
 
 
-class UtteranceForm(RowForm):
-    """発言: by whom, what, about which item."""
+class AddUtteranceForm(RowForm):
+    """発言の追加: by whom, what, about which item."""
 
+    lock = None  # type: ignore[assignment]
     speaker = forms.CharField(
         label="発言者",
         max_length=60,
@@ -54,6 +59,7 @@ class UtteranceForm(RowForm):
     remark = forms.CharField(
         label="注記（印刷しない）", required=False, max_length=300, help_text="言い間違いなど、本文を修正せずに残す事項"
     )
+    token = token_field()
 
     def __init__(self, *args: Any, minutes: Minutes, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
@@ -62,18 +68,14 @@ class UtteranceForm(RowForm):
         self.speakers = [*SPEAKERS, *titles]
 
 
-class AddUtteranceForm(UtteranceForm):
-    """発言の追加."""
-
-    lock = None  # type: ignore[assignment]
-    token = token_field()
-
-
 class SettleMinutesForm(SpeakerFieldsForm):
-    """確定: the 区側 where it is missing, and a reason where open marks stay."""
+    """確定: the 区側 where it is missing, a reason where open marks stay, and the check of a silent closed item."""
 
     def __init__(self, *args: Any, minutes: Minutes, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
+        if warning := misplaced_speech_warning(minutes):
+            choices = [(_NOWHERE, "他の箇所に入っていない"), (_ELSEWHERE, "他の箇所に入っている")]
+            self.fields["closed_speech"] = question("非公開の議題の発言", choices, help_text=warning)
         if lacks_ward_side(minutes):
             self.fields["titles"] = text_box(
                 localize_lazy("区側の出席者"), rows=2, required=False, help_text="職名を「、」で区切ります。"
@@ -87,12 +89,20 @@ class SettleMinutesForm(SpeakerFieldsForm):
             self.needed |= {"reason"}
 
     def clean(self) -> dict[str, Any]:
+        if self.cleaned_data.get("closed_speech") == _ELSEWHERE:
+            self.add_error(
+                "closed_speech", "このままでは公開されます。会議要録に戻り、その発言の議題を選択し直してください。"
+            )
         self.clean_speakers("titles")
         return self.cleaned_data
 
     def arguments(self) -> dict[str, Any]:
         """The service's arguments."""
-        return {"reason": self.cleaned_data.get("reason", ""), "ward_side": self.titles}
+        return {
+            "reason": self.cleaned_data.get("reason", ""),
+            "ward_side": self.titles,
+            "closed_speech_checked": self.cleaned_data.get("closed_speech") == _NOWHERE,
+        }
 
 
 class ReturnMinutesForm(WardForm):

@@ -13,6 +13,7 @@ from councils.meetings.locks import locked_minutes
 from councils.meetings.services.attendance import name_ward_side
 from councils.minutes import editions
 from councils.minutes.changes import minutes_changes
+from councils.minutes.closed_items import misplaced_speech_warning
 from councils.minutes.drafting import headings_of
 from councils.minutes.marks import unresolved
 from councils.minutes.member_names import member_names_in
@@ -122,10 +123,18 @@ def send_minutes(minutes: Minutes, *, actor: Actor) -> Minutes:
 
 
 @transaction.atomic
-def settle_minutes(minutes: Minutes, *, actor: Actor, reason: str = "", ward_side: Sequence[str] = ()) -> Minutes:
+def settle_minutes(
+    minutes: Minutes,
+    *,
+    actor: Actor,
+    reason: str = "",
+    ward_side: Sequence[str] = (),
+    closed_speech_checked: bool = False,
+) -> Minutes:
     """確認中 → 確定: slips of the source stay as they are. `ward_side`: the titles, where they were still missing.
 
-    Raises FactsChanged; UnresolvedMarks, BesideClosed unless a `reason` lets them stay.
+    Raises FactsChanged; UnresolvedMarks, BesideClosed unless a `reason` lets them stay; DomainError for a closed item
+    without speech, unless it was checked that its speech stands nowhere else.
     """
     minutes = locked_minutes(minutes, actor, "settle_minutes")
     if minutes.meeting.status not in (MeetingStatus.OPEN, MeetingStatus.CLOSED):
@@ -136,6 +145,8 @@ def settle_minutes(minutes: Minutes, *, actor: Actor, reason: str = "", ward_sid
         raise UnresolvedMarks(marks)
     if (count := beside_closed(minutes)) and not reason:
         raise BesideClosed(count)
+    if (warning := misplaced_speech_warning(minutes)) and not closed_speech_checked:
+        raise DomainError(warning)
     if ward_side:
         name_ward_side(minutes.meeting, ward_side, actor=actor)
         minutes.ward_side = "、".join(ward_side)
@@ -222,6 +233,11 @@ def publication_refusal(meeting: Meeting) -> DomainError | None:
     if not meeting.is_public:
         return ClosedMeeting()
     return MeetingNotOverError() if meeting.status != MeetingStatus.CLOSED else None
+
+
+def has_questions(minutes: Minutes) -> bool:
+    """Whether settling needs its own page."""
+    return needs_reason(minutes) or lacks_ward_side(minutes) or bool(misplaced_speech_warning(minutes))
 
 
 def needs_reason(minutes: Minutes) -> bool:

@@ -4,7 +4,6 @@ from typing import Any
 
 from django.db.models import Model
 from django.http import HttpRequest, HttpResponse
-from django.shortcuts import get_object_or_404
 from django.urls import reverse
 from django.utils.functional import cached_property
 from django.views.decorators.http import require_GET
@@ -16,24 +15,27 @@ from councils.meetings.views.steps import MeetingActionView, MeetingFormView, fi
 from councils.minutes.absentees import absentees
 from councils.minutes.arrangement import arranged
 from councils.minutes.changes import minutes_changes
+from councils.minutes.excerpts import excerpt_for
 from councils.minutes.forms.minutes import (
     AddUtteranceForm,
     HeadingsForm,
     ReturnMinutesForm,
     SettleMinutesForm,
-    UtteranceForm,
 )
 from councils.minutes.services import minutes as services
 from councils.minutes.services import utterances
 from councils.minutes.sheets import CODE
-from councils.minutes.views.minutes_editor import MINUTES, SECTION, sent_message, view_minutes  # noqa: F401  its released path
+from councils.minutes.views.minutes_editor import MINUTES, SECTION, sent_message
 from councils.models import Minutes, MinutesStatus, Utterance
 from dispatches.views.mixins import ask_approval
 from organization import rules
-from web.editing import ActionView, ServiceView
+from organization.http import SignedInRequest
+from printing import imprint, output, pdf
+from printing.answering import answer_pdf
+from web.editing import ActionView
 from web.refusals import refuse_output
 from web.sheets import sheet_pdf
-from web.word import sheet_word
+from web.word import sheet_word, word_response
 
 
 @require_GET
@@ -53,17 +55,29 @@ class BeginMinutesView(MeetingActionView):
 
 
 @require_GET
-def print_minutes(request: HttpRequest, pk: int) -> HttpResponse:
+def print_minutes(request: SignedInRequest, pk: int) -> HttpResponse:
     """会議要録の印刷."""
     minutes = rules.find(MINUTES, request.user, "print_minutes", pk=pk)
-    return _refusal(request, minutes) or sheet_pdf(request, CODE, minutes, f"minutes-{pk}")
+    excerpt = excerpt_for(minutes, request.user)
+    if excerpt is None:
+        return _refusal(request, minutes) or sheet_pdf(request, CODE, minutes, f"minutes-{pk}")
+
+    def printed(allow_missing: bool) -> bytes:
+        with imprint.using(day=minutes.settled_on):
+            return pdf.render(output.checked([excerpt], allow_missing=allow_missing), title=str(minutes))
+
+    return answer_pdf(request, printed, name=f"minutes-{pk}", record=minutes, back=minutes.get_absolute_url())
 
 
 @require_GET
-def export_minutes(request: HttpRequest, pk: int) -> HttpResponse:
+def export_minutes(request: SignedInRequest, pk: int) -> HttpResponse:
     """会議要録の出力（Word）."""
     minutes = rules.find(MINUTES, request.user, "export_minutes", pk=pk)
-    return _refusal(request, minutes) or sheet_word(CODE, minutes, str(minutes)[:80])
+    name = str(minutes)[:80]
+    excerpt = excerpt_for(minutes, request.user)
+    if excerpt is None:
+        return _refusal(request, minutes) or sheet_word(CODE, minutes, name)
+    return word_response(excerpt, name, day=minutes.meeting.held_on)
 
 
 def _refusal(request: HttpRequest, minutes: Minutes) -> HttpResponse | None:
@@ -115,46 +129,6 @@ class AddUtteranceView(MinutesFormView):
 
     def get_next_url(self, result: Any) -> Any:
         return _place_of(result)
-
-
-class UtteranceMixin(ServiceView):
-    """About an utterance of a 要録 in sight."""
-
-    def get_object(self) -> Any:
-        utterance = get_object_or_404(Utterance.objects.filter(is_removed=False), pk=self.kwargs["pk"])
-        self.minutes = rules.find(MINUTES, self.user, "view_minutes", pk=utterance.minutes_id)
-        self.meeting = self.minutes.meeting
-        self.find(Utterance.objects.all())
-        return utterance
-
-    @property
-    def subject(self) -> Minutes:
-        return self.minutes
-
-
-class EditUtteranceView(UtteranceMixin, MinutesFormView):
-    form_class = UtteranceForm
-    form_takes = {"minutes": "minutes"}
-    service = utterances.edit_utterance
-    heading = "発言の編集"
-
-    def get_next_url(self, result: Any) -> Any:
-        return _place_of(result)
-
-
-class MoveUtteranceView(UtteranceMixin, ActionView):
-    service = utterances.move_utterance
-
-    def perform(self) -> Any:
-        return self.call_service(up=self.request.POST.get("to") == "up")
-
-    def get_next_url(self, result: Any) -> Any:
-        return _place_of(self.object)
-
-
-class RemoveUtteranceView(UtteranceMixin, ActionView):
-    service = utterances.remove_utterance
-    success_message = "{object}の発言を削除しました。削除した内容は変更履歴に残ります。"
 
 
 class RefreshMinutesView(ActionView):

@@ -5,6 +5,7 @@ from typing import Any
 from django.shortcuts import get_object_or_404
 
 from councils.minutes import editions
+from councils.minutes.cautions import cautions_of
 from councils.minutes.forms.minutes_corrections import EditNoteForm, NoteForm
 from councils.minutes.services import minutes_corrections as services
 from councils.minutes.services.minutes import PAPER_KIND
@@ -36,7 +37,7 @@ class RepublishMinutesView(IssueMixin, MinutesFormView):
 
     def page_context(self, form: Any) -> dict[str, Any]:
         correction = editions.pending_correction(self.object)
-        return {"changes": editions.changes(correction) if correction else []}
+        return {"changes": editions.changes(correction) if correction else [], "cautions": cautions_of(self.object)}
 
 
 class AbandonCorrectionView(MinutesFormView):

@@ -15,9 +15,11 @@ from councils.meetings.sections import meeting_frame
 from councils.minutes import editions
 from councils.minutes.absentees import absentees
 from councils.minutes.arrangement import arranged
+from councils.minutes.cautions import cautions_of
 from councils.minutes.changes import minutes_changes
+from councils.minutes.closed_items import misplaced_speech_warning
+from councils.minutes.excerpts import excerpt_for
 from councils.minutes.forms.minutes_editor import MinutesEditorForm
-from councils.minutes.member_names import member_names_in
 from councils.minutes.results import invented_lines
 from councils.minutes.services import minutes as services
 from councils.minutes.services import minutes_editing
@@ -82,9 +84,6 @@ def _report(request: SignedInRequest, form: MinutesEditorForm, added: list[Utter
     absent = absentees(form.minutes, arranged(form.minutes))
     if new := [f"「{label}」" for label in absent if label not in form.absent]:
         doubts.append(f"{''.join(new)}は、出席者にありません。発言者か出席者を確認してください。")
-    closed = [line.item for line in form.lines if not line.item.is_public and form.cleaned_data["transcript"]]
-    if added and (unseen := [f"「{item}」" for item in closed if all(row.item != item for row in added)]):
-        doubts.append(f"非公開の議題{''.join(unseen)}に振り分けた発言はありません。各発言の議題を確認してください。")
     if doubts:
         messages.warning(request, "".join(doubts))
     return bool(doubts)
@@ -111,7 +110,7 @@ def _go_on(request: SignedInRequest, form: MinutesEditorForm, added: list[Uttera
             messages.success(request, sent_message(request.user))
         elif then == "settle":
             # What has changed is refused here, on the page that has 最新の内容を反映.
-            if (services.needs_reason(minutes) or services.lacks_ward_side(minutes)) and not minutes_changes(minutes):
+            if services.has_questions(minutes) and not minutes_changes(minutes):
                 return reverse("settle_minutes", args=[minutes.pk]) + ("?then=submit" if key == "submit" else "")
             services.settle_minutes(minutes, actor=request.user)
             messages.success(request, "会議要録を確定しました。")
@@ -140,12 +139,15 @@ def _page(request: SignedInRequest, minutes: Any, form: MinutesEditorForm | None
     if "save_minutes" not in may:
         is_settled = minutes.status == MinutesStatus.SETTLED
         context["is_changed"] = correction is not None and bool(editions.changes(correction))
-        context["member_names"] = member_names_in(minutes) if "publish_minutes" in may else []
-        context["fragment"] = sheet_html(CODE, minutes)
+        context["cautions"] = cautions_of(minutes) if "publish_minutes" in may else []
+        context["fragment"] = excerpt_for(minutes, request.user) or sheet_html(CODE, minutes)
         context["unpublishable"] = services.publication_refusal(minutes.meeting) if is_settled else None
         return answer_form(request, "councils/minutes.html", context, invalid=form is not None)
+    editor = form or MinutesEditorForm(minutes=minutes, page=request.GET.get("page"))
+    if any(not line.item.is_public for line in editor.lines):
+        context["misplaced_speech"] = misplaced_speech_warning(minutes)
     context |= {
-        "form": form or MinutesEditorForm(minutes=minutes, page=request.GET.get("page")),
+        "form": editor,
         "has_invented_lines": not changes and invented_lines(minutes).exists(),
         "may_note": rules.may_on(request.user, "create_followup", minutes.meeting),
         "marks": services.marks_left(minutes),

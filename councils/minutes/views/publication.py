@@ -5,7 +5,7 @@ from typing import Any
 from django.http import HttpRequest, HttpResponse
 
 from common.views import go_to
-from councils.minutes.member_names import member_names_in
+from councils.minutes.cautions import cautions_of
 from councils.minutes.services import minutes as services
 from councils.minutes.views.minutes import MinutesFormView
 from dispatches.views.mixins import IssueMixin
@@ -30,4 +30,4 @@ class ConfirmPublicationView(IssueMixin, MinutesFormView):
         return go_to(self.request, "republish_minutes", pk=self.object.pk) if self.object.is_being_corrected else None
 
     def page_context(self, form: Any) -> dict[str, Any]:
-        return {"fragment": self.standing.kind.page(self.object, {}), "member_names": member_names_in(self.object)}
+        return {"fragment": self.standing.kind.page(self.object, {}), "cautions": cautions_of(self.object)}

@@ -1,0 +1,14 @@
+"""What whoever approves or publishes settled minutes has to check."""
+
+from councils.minutes.closed_items import misplaced_speech_warning
+from councils.minutes.member_names import member_names_in
+from councils.models import Minutes
+
+
+def cautions_of(minutes: Minutes) -> list[str]:
+    cautions = []
+    if warning := misplaced_speech_warning(minutes):
+        cautions.append(f"{warning}入っている場合は、差し戻してください。")
+    if names := member_names_in(minutes):
+        cautions.append(f"発言の中に、委員の氏名があります：{'、'.join(names)}。除く場合は、差し戻してください。")
+    return cautions

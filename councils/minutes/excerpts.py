@@ -1,0 +1,31 @@
+"""The minutes as a colleague reads them, who may not read all that was said in closed session."""
+
+from django.utils import timezone
+from django.utils.safestring import SafeString
+
+from councils import visibility
+from councils.minutes import sheets as minutes_sheet
+from councils.minutes.arrangement import arranged
+from councils.models import Minutes
+from organization.models import User
+from printing import sheets
+
+_CLOSED_MEETING = {"speaker": "非公開", "paragraphs": ["この会議は、非公開で開催しました。"]}
+
+
+def excerpt_for(minutes: Minutes, user: User) -> SafeString | None:
+    """Return the sheet without what is closed to `user`, or None if they read all of it."""
+    if visibility.reads_all(user):
+        return None
+    meeting = minutes.meeting
+    hidden = visibility.hidden_among(meeting.items.all(), user)
+    if meeting.is_public and not hidden:
+        return None
+    rows = arranged(minutes)
+    if meeting.is_public:
+        said = minutes_sheet.said_without(rows, hidden)
+    else:
+        said = [_CLOSED_MEETING, *minutes_sheet.said_without([row for row in rows if row.item_id], hidden)]
+    sheet = sheets.get(minutes_sheet.CODE)
+    layout = sheets.layout_for(sheet, minutes, today=timezone.localdate())
+    return sheets.render_fragment(sheet, {**minutes_sheet.head_values(minutes), "said": said}, layout)

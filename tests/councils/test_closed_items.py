@@ -1,0 +1,135 @@
+"""What is checked before minutes or a 答申書 are published, and who counts as the 課 that presents a closed item."""
+
+from datetime import date
+
+import pytest
+from django.urls import reverse
+from django.utils import timezone
+
+from councils.letters.services.publication import publish_opinion
+from councils.meetings.services.outcomes import record_outcome
+from councils.minutes.services.minutes import begin_minutes, send_minutes
+from councils.minutes.services.utterances import add_utterance
+from councils.models import Member, MinutesStatus, Result
+from councils.upgrading import after_migrate
+from dispatches import kinds
+from history.writing import SYSTEM
+from organization.models import Role
+from search import queries, writing
+from search.documents import Document, Line, kind_of
+from search.places import Audience
+from tests.councils import letters
+from tests.councils.minutes import settled
+from tests.councils.sittings import adjourned, sitting, told
+from tests.organization.factories import DepartmentFactory, person
+from tests.seeds import seed_layouts
+
+pytestmark = pytest.mark.django_db
+
+SPEECH = "滞納の事情を伺います。"
+QUESTION = "非公開の議題「個別の事案」には、発言がありません。"
+
+
+def closed_item(meeting, presenter=""):
+    values = {"is_public": False, "closed_ground": "個人の事案のため", "presenter": presenter}
+    return told(meeting, "個別の事案").store_as(SYSTEM, action="edit_agenda_item", **values)
+
+
+def minutes_with_speech(item):
+    minutes = begin_minutes(adjourned(item.meeting), actor=SYSTEM)
+    add_utterance(minutes, speaker="委員", text=SPEECH, item=item, actor=SYSTEM)
+    return minutes
+
+
+def test_settling_asks_whether_the_speech_of_a_silent_closed_item_stands_elsewhere(client):
+    seed_layouts(SYSTEM)
+    meeting = sitting()
+    open_item = told(meeting)
+    closed_item(meeting)
+    minutes = send_minutes(minutes_with_speech(open_item), actor=SYSTEM)
+    client.force_login(person(Role.SECRETARIAT))
+    settle = reverse("settle_minutes", args=[minutes.pk])
+    editor = client.get(minutes.get_absolute_url())
+    assert QUESTION in editor.text
+    typed = {field.name: field.value() or "" for field in editor.context["form"]}
+    assert client.post(reverse("save_minutes", args=[minutes.pk]), typed | {"then": "settle"})["Location"] == settle
+
+    assert QUESTION in client.get(settle).text
+    assert client.post(settle, {}).status_code == 422
+    refused = client.post(settle, {"closed_speech": "elsewhere"})
+    assert (refused.status_code, "その発言の議題を選択し直して" in refused.text) == (422, True)
+    assert client.post(settle, {"closed_speech": "nowhere"}).status_code == 303
+    minutes.refresh_from_db()
+    assert minutes.status == MinutesStatus.SETTLED
+    for page in ("view_minutes", "confirm_publication"):
+        assert QUESTION in client.get(reverse(page, args=[minutes.pk])).text
+    assert QUESTION in "".join(kinds.get("minutes").cautions(minutes))
+
+
+def test_a_closed_item_that_was_withdrawn_unheard_raises_no_question():
+    seed_layouts(SYSTEM)
+    meeting = sitting()
+    record_outcome(closed_item(meeting), result=Result.WITHDRAWN, actor=SYSTEM)
+    assert settled(minutes_with_speech(told(meeting))).status == MinutesStatus.SETTLED
+
+
+def test_a_members_name_in_an_opinion_needs_a_reason_and_is_shown_until_the_publication(client):
+    seed_layouts(SYSTEM)
+    meeting = sitting()
+    Member.objects.first().store_as(SYSTEM, action="edit_appointment", surname="見本山")
+    item = letters.asked(meeting)
+    record_outcome(item, result=Result.APPROVED, opinion="見本山委員の指摘に留意すること。", actor=SYSTEM)
+    letter = letters.drafted(item)
+    client.force_login(person(Role.SECRETARIAT))
+    warning = "委員の氏名があります（見本山委員）"
+
+    def warns(page):
+        return warning in client.get(reverse(page, args=[letter.pk])).text
+
+    confirm = reverse("confirm_opinion", args=[letter.pk])
+    typed = {"confirmed_on": timezone.localdate().isoformat(), "confirmed_by": "会長"}
+    assert warns("view_councilletter")
+    assert warns("confirm_opinion")
+    assert client.post(confirm, typed).status_code == 422
+    assert client.post(confirm, typed | {"reason": "本人が了承したため"}).status_code == 303
+    letter.refresh_from_db()
+    assert warns("issue_council_letter")
+    assert warning in "".join(kinds.get(letter.PAPER_KIND).cautions(letter))
+    adjourned(meeting)
+    letter = letters.issued(letter)
+    assert warns("publish_opinion")
+    assert publish_opinion(letter, **letters.by_system()).published_on
+
+
+@pytest.mark.both_engines
+def test_a_presenters_name_opens_the_item_only_to_the_one_department_that_bore_it():
+    seed_layouts(SYSTEM)
+    first = DepartmentFactory().parent
+    second = DepartmentFactory(name="乙部", kind=first.kind, parent=first.parent)
+    readers = {
+        DepartmentFactory(name="人権・男女共同参画課", parent=first): 1,
+        DepartmentFactory(name="税務課", parent=first): 1,
+        DepartmentFactory(name="務課", parent=first): 0,
+        DepartmentFactory(name="税務課", parent=second, valid_from=date(2025, 4, 1)): 0,
+        DepartmentFactory(name="庶務課", parent=first): 0,
+        DepartmentFactory(name="庶務課", parent=second): 0,
+    }
+    settled(minutes_with_speech(closed_item(sitting(), "人権・男女共同参画課・税務課、庶務課")))
+    assert {one: queries.find(SPEECH, actor=person(Role.CLERK, one)).total for one in readers} == readers
+
+
+@pytest.mark.both_engines
+def test_a_migration_closes_the_speech_that_was_indexed_for_all_staff(monkeypatch):
+    seed_layouts(SYSTEM)
+    item = closed_item(sitting())
+    settled(minutes_with_speech(item))
+    clerk = person(Role.CLERK)
+    writing.renew_waiting()
+    kind = kind_of("agenda-item")
+    with monkeypatch.context() as patched:
+        stored = Document(Audience.STAFF, item.pk, item.title, lines=[Line("（委員）", SPEECH)])
+        patched.setattr(type(kind), "all_documents", lambda *_: [stored])
+        writing.renew(kind, [item.pk])
+    assert queries.find(SPEECH, actor=clerk).total == 1
+    after_migrate(using="default")
+    assert [queries.find(SPEECH, actor=reader).total for reader in (clerk, SYSTEM)] == [0, 1]

@@ -112,7 +112,6 @@ urlpatterns = [
         path("minutes/<int:pk>/save/", minutes_editor.save_minutes, name="save_minutes"),
         path("minutes/<int:pk>/minutes.pdf", minutes.print_minutes, name="print_minutes"),
         path("minutes/<int:pk>/minutes.docx", minutes.export_minutes, name="export_minutes"),
-        path("minutes/<int:pk>/edit/", minutes.EditMinutesView.as_view(), name="edit_minutes"),
         path("minutes/<int:pk>/utterances/add/", minutes.AddUtteranceView.as_view(), name="add_utterance"),
         path("minutes/<int:pk>/refresh/", minutes.RefreshMinutesView.as_view(), name="refresh_minutes"),
         path("minutes/<int:pk>/send/", minutes.SendMinutesView.as_view(), name="send_minutes"),

@@ -53,10 +53,10 @@ def label_of(course: Course) -> str:
     return f"{course.plan.year_label} {course.title}"
 
 
-def options_for(course: Course, attended_on: date | None, *, is_same_course: bool) -> Options:
+def options_for(course: Course, attended_on: date | None) -> Options:
     """What is said of a list before it is read."""
     constants = {COURSE: label_of(course)} | ({DAY: format_date(attended_on)} if attended_on else {})
-    return Options(constants=constants, accepted=[TITLE] * is_same_course)
+    return Options(constants=constants)
 
 
 class CourseCell(Choice):

@@ -85,9 +85,8 @@ class AssessedWorkForm(CaseForm):
         return plain[1] if plain else number
 
     def values(self) -> dict[str, Any]:
-        """The columns of the 事務; those of the 計画管理書 stay as they are unless they were sent."""
-        sent = [name for name in PLAN_FIELDS if name in self.data]
-        return {name: self.cleaned_data[name] for name in (*WORK_FIELDS, *sent)}
+        """The columns of the 事務 and of the 計画管理書."""
+        return {name: self.cleaned_data[name] for name in (*WORK_FIELDS, *PLAN_FIELDS)}
 
 
 def _figure(label: str, help_text: str) -> forms.IntegerField:

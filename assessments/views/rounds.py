@@ -99,8 +99,8 @@ class SubmitAssessmentView(AssessmentFormView):
 
     def form_options(self) -> dict[str, Any]:
         day = {"name": "submitted_on", "label": "委員会へ提出した日", "on": self.today}
-        was_asked = "heard_opinions" in self.request.POST
-        lacks_opinions = bool(self.object.heard_until) and (was_asked or not self.object.heard_opinions)
+        is_typed = "heard_opinions" in self.request.POST  # it stays in view if a colleague has entered them meanwhile
+        lacks_opinions = bool(self.object.heard_until) and (is_typed or not self.object.heard_opinions)
         return day | {"missing": missing_sheets(self.object), "lacks_opinions": lacks_opinions}
 
     @transaction.atomic

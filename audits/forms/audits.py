@@ -87,12 +87,6 @@ class NameAuditorForm(CaseForm):
         return given
 
 
-class _Ticks(forms.MultipleChoiceField):
-    def to_python(self, value: Any) -> Any:
-        """A program may send an empty value for no tick."""
-        return [one for one in super().to_python(value) or () if one]
-
-
 class AnswerAuditForm(LockedForm):
     """監査の結果の記入: day, an answer with its evidence for each item, 所見; and what of the 事前点検 is a finding."""
 
@@ -120,7 +114,7 @@ class AnswerAuditForm(LockedForm):
                 f"reply_{item.pk}": "確定までに必須",
                 f"evidence_{item.pk}": "空欄のときは共通の資料",
             }
-            self.fields[f"faults_{item.pk}"] = _Ticks(
+            self.fields[f"faults_{item.pk}"] = forms.MultipleChoiceField(
                 label=f"{item.mark}の事前点検の結果のうち、指摘事項にするもの",
                 choices=[(text, text) for text in texts],
                 required=False,

@@ -104,7 +104,7 @@ class RecordDaysForm(WardForm):
     optional_notes = dict.fromkeys(["as_of", "entered_by", "than_as_of", "than"], "")
 
     def __init__(self, query: QueryDict, *, has_versions: bool) -> None:
-        # A row without versions has the one kind of day, which links of earlier releases call `as_of`.
+        # A row without versions has the one kind of day, which `as_of` names too (docs/audit-trail.md).
         super().__init__(query if has_versions else {"entered_by": query.get("as_of")} | query.dict())
         if not has_versions:
             del self.fields["as_of"], self.fields["than_as_of"]

@@ -39,7 +39,7 @@ class MoveFindingDueForm(ReasonForm):
 
 
 class WithdrawFindingForm(ReasonForm):
-    """指摘事項の取消し. It asks anew for an answer that rested on this finding alone; a released POST leaves that."""
+    """指摘事項の取消し. It asks anew for an answer that rested on this finding alone."""
 
     def __init__(self, *args: Any, finding: AuditFinding, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)

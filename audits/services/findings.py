@@ -72,12 +72,14 @@ def withdraw_finding(
 ) -> AuditFinding:
     """指摘事項の取消し: it stays with its reason. `said` replaces the answer that rested on it alone.
 
-    Raises OwnDepartment, ReasonRequired, ValidationError.
+    Raises DomainError (such an answer without `said`), OwnDepartment, ReasonRequired, ValidationError.
     """
     row = _for_auditor(finding, actor, "withdraw_finding", on)
     _require_reason("withdraw_finding", reason)
     if said is not None:
         _answer_again(row, said, reason, actor)
+    elif answer_resting_on(row) is not None:
+        raise DomainError("この監査項目には、他に指摘事項がありません。ページを開き直し、結果を選択してください。")
     row.status, row.withdraw_reason = FindingStatus.WITHDRAWN, reason
     return row.store_as(actor, action="withdraw_finding", reason=reason)
 

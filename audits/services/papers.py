@@ -12,7 +12,6 @@ from audits.models import Audit, AuditItem, AuditPaper, PaperStatus
 from audits.sheets import CODE
 from common import fiscal_year as years
 from common.wareki import BLANK, format_date
-from dispatches import errors
 from dispatches.services import approvals, issues
 from dispatches.services.issues import NO_PARTICULARS, Particulars
 from files import services as files
@@ -37,13 +36,6 @@ class NothingAudited(DomainError):
 
     def __init__(self, year: int) -> None:
         super().__init__(f"{years.label(year)}には、監査の計画がありません。")
-
-
-class PaperIsOut(errors.NoLongerDraft):
-    """Under its released name and parameter."""
-
-    def __init__(self, paper: AuditPaper) -> None:
-        super().__init__(paper)
 
 
 @once()
@@ -86,7 +78,7 @@ def present_issuer(paper: AuditPaper) -> str:
 
 
 def take_facts(paper: AuditPaper, made_from: Snapshot, actor: Actor) -> None:
-    """For `refresh_dispatch`. Raises PaperIsOut."""
+    """For `refresh_dispatch`. Raises NoLongerDraft."""
     row = _locked(paper, actor, "edit_audit_paper")
     row.check_lock(row.lock)  # whoever has it open sees that it changed
     row.issuer = present_issuer(row)
@@ -107,7 +99,7 @@ def edit_audit_paper(
     lock: int,
     actor: Actor,
 ) -> AuditPaper:
-    """監査の資料の編集. Raises PaperIsOut, StaleEdit."""
+    """監査の資料の編集. Raises NoLongerDraft, StaleEdit."""
     row = _locked(paper, actor, "edit_audit_paper")
     row.check_lock(lock)
     row.title, row.issuer, row.paper_day = title, issuer, paper_day
@@ -130,7 +122,7 @@ def issue_audit_paper(
 ) -> AuditPaper:
     """監査の資料の発出: the sheet as it stands is kept as PDF and never changes again; `on` is today.
 
-    Raises PaperIsOut, StaleEdit, WrongIssueDay, WrongPaperDay, Unfilled, NamesStaff, NotApproved, MissingGlyphs.
+    Raises NoLongerDraft, StaleEdit, WrongIssueDay, WrongPaperDay, Unfilled, NamesStaff, NotApproved, MissingGlyphs.
     """
     row = _locked(paper, actor, "issue_audit_paper")
     row.check_lock(lock)
@@ -162,7 +154,7 @@ def _require_fit(row: AuditPaper) -> None:
 
 @transaction.atomic
 def drop_audit_paper(paper: AuditPaper, *, reason: str, actor: Actor) -> AuditPaper:
-    """監査の資料の取りやめ: it stays with its reason. Raises PaperIsOut, ReasonRequired."""
+    """監査の資料の取りやめ: it stays with its reason. Raises NoLongerDraft, ReasonRequired."""
     row = _locked(paper, actor, "drop_audit_paper")
     return issues.drop(row, actor=actor, action="drop_audit_paper", reason=reason)
 
@@ -195,6 +187,6 @@ def _issuer(actor: Actor) -> str:
 
 def _locked(paper: AuditPaper, actor: Actor, action: str) -> AuditPaper:
     row = AuditPaper.objects.select_for_update().get(pk=paper.pk)
-    issues.require_draft(row, PaperIsOut)
+    issues.require_draft(row)
     rules.require(actor, action, row)
     return row

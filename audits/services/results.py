@@ -159,7 +159,7 @@ def gaps_of(audit: Audit) -> Gaps:
 def unsupported_items(audit: Audit) -> list[AuditItem]:
     """Return the items of a settled result that say 「行っていない」 although all their findings are withdrawn.
 
-    A program's POST leaves them so, and so did earlier releases.
+    Earlier releases left them so.
     """
     if audit.status != AuditStatus.SETTLED:
         return []

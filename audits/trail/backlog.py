@@ -24,7 +24,7 @@ def before_file(request: HttpRequest) -> int:
         return 0
     if indexing.left() > ON_A_PAGE:
         slow_requests.continue_as_job(request)
-    return _index_or_queue(indexing.AT_ONCE)  # a program waits for its file
+    return _index_or_queue(indexing.AT_ONCE)  # the download waits for it
 
 
 def _index_or_queue(most: int) -> int:

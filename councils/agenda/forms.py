@@ -7,7 +7,6 @@ from django import forms
 from django.utils import timezone
 
 from common import fiscal_year
-from common.explicit_answers import ask, was_asked
 from common.forms import WardForm
 from common.validators import reason_text
 from common.wareki import format_date
@@ -70,19 +69,10 @@ class ItemForm(WardForm):
 class EditItemForm(ItemForm, RowForm):
     """議題の編集."""
 
-    def __init__(self, *args: Any, is_asked: bool = False, **kwargs: Any) -> None:
+    def __init__(self, *args: Any, is_consultation: bool, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
-        if is_asked:
+        if is_consultation:
             del self.fields["is_oral"]
-        else:
-            ask(self.fields["is_oral"], required=False)
-
-    def arguments(self) -> dict[str, Any]:
-        """A POST of an earlier release has no such box, and leaves the mark as it is."""
-        given = super().arguments()
-        if not (was_asked(self, "is_oral") or given.get("is_oral")):
-            given.pop("is_oral", None)
-        return given
 
     @classmethod
     def of(cls, item: AgendaItem) -> dict[str, Any]:

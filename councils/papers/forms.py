@@ -130,13 +130,13 @@ class AddPaperForm(WardForm):
             "audit_paper": audits.exists(),
             "matter": held,
         }
-        for name, is_offered in has_choices.items():
-            if not is_offered and not self.data.get(name):
-                self.fields[name].widget = forms.HiddenInput()
         if item := row_number(self.initial.get("item", "")):
             self.initial["report"] = self.fields["report"].queryset.filter(incident__agenda_items=item).first()
             its = meeting.items.filter(pk=item).first()
             self.initial["matter"] = f"{its.matter_kind}-{its.matter_row}" if its and held else None
+        for name, is_offered in has_choices.items():
+            if not is_offered and not self.data.get(name):  # a choice that has gone meanwhile gets its error
+                del self.fields[name]
 
     def clean(self) -> dict[str, Any]:
         """One PDF, not two."""
@@ -157,8 +157,10 @@ class AddPaperForm(WardForm):
     def arguments(self) -> dict[str, Any]:
         """The service's arguments."""
         given = dict(self.cleaned_data)
-        file, report, audit_paper = given.pop("file"), given.pop("report"), given.pop("audit_paper")
-        if matter := given.pop("matter"):
+        file = given.pop("file")
+        report = given.pop("report", None)
+        audit_paper = given.pop("audit_paper", None)
+        if matter := given.pop("matter", None):
             given |= {"title": given["title"] or str(matter), "file_name": matter.file_name, "is_ready": True}
         given["title"] = given["title"] or (report or audit_paper or given["item"]).title
         if issued := report or audit_paper:

@@ -97,7 +97,7 @@ class AddMeetingPaperView(MeetingFormView):
 
     def perform(self, form: Any) -> Any:
         given = form.arguments()
-        if given.pop("for_item", False) and given.get("content"):
+        if self.item and given.get("content"):
             given["is_ready"] = True  # a PDF has nothing left to write
         return services.add_paper(actor=self.user, **given)
 

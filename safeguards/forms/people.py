@@ -142,7 +142,6 @@ class ImportAttendanceForm(UploadForm):
     """受講記録の取込み. The review asks about another course's title."""
 
     attended_on = day_box("受講した日", required=False, side=Side.PAST)
-    is_same_course = forms.BooleanField(required=False, widget=forms.HiddenInput)
     optional_notes = {"attended_on": "一覧に日付がない場合"}
 
     def __init__(self, *args: Any, **kwargs: Any) -> None:

@@ -5,7 +5,7 @@ from typing import Any
 
 from django import forms
 
-from common.explicit_answers import was_asked, yes_or_no
+from common.explicit_answers import yes_or_no
 from organization import modules
 from safeguards.board.rows import Row
 from safeguards.forms.base import RowForm, lock_field
@@ -72,7 +72,7 @@ class RecordReviewForm(ReviewForm):
         super().clean()
         has_anomalies = self.cleaned_data.pop("has_anomalies", None)
         anomalies = self.cleaned_data.get("anomalies")
-        if not was_asked(self, "has_anomalies") or has_anomalies is None or anomalies is None:
+        if has_anomalies is None or anomalies is None:
             return
         if has_anomalies and not anomalies:
             self.add_error("anomalies", "異常の内容を入力してください。")

@@ -1,6 +1,6 @@
-"""Courses, and attendance from an e-learning list or from a department's ticks."""
+"""Courses, and attendance from a department's ticks."""
 
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Iterable, Mapping
 from datetime import date
 from typing import Any
 from uuid import UUID
@@ -9,15 +9,12 @@ from django.core.exceptions import ValidationError
 from django.db import transaction
 
 from common import fiscal_year
-from exchange.rows import Place, Record
 from history.writing import Actor
 from organization import rules
-from safeguards import attendance
-from safeguards.imports import Line
 from safeguards.models import Course, CourseAttendance, Duty, SafeguardPlan
 from safeguards.models.roster import number_key
 from safeguards.services.attendance import Sheet
-from safeguards.services.rows import Entered, cancel, locked, require_open, write
+from safeguards.services.rows import cancel, locked, require_open, write
 
 FIELDS = ("title", "audience", "due_on")
 
@@ -51,32 +48,6 @@ def _write(course: Course, values: Mapping[str, Any], actor: Actor, action: str)
     if fiscal_year.of(values["due_on"]) != course.plan.fiscal_year:
         raise ValidationError({"due_on": f"{course.plan.year_label}の日付を入力してください。"})
     return write(course, values, actor, action)
-
-
-@transaction.atomic
-def import_attendance(
-    course: Course,
-    *,
-    lines: Sequence[Line],
-    attended_on: date | None,
-    token: UUID,
-    actor: Actor,
-    on: date,
-    is_same_course: bool = False,
-) -> Entered:
-    """受講記録の取込み for a program, without the review. Raises ValidationError with the rows at fault."""
-    sheet = Sheet(course, token, actor, attendance.ACTION, on)
-    resource = attendance.AttendanceResource(token)
-    labels = {column.attribute: column.label for column in resource.columns} | {"number": "職員番号"}
-    cells = ({labels[name]: text for name, text in line.cells.items() if name in labels} for line in lines)
-    records = [Record(Place("", at), one) for at, one in enumerate(cells, start=1)]
-    options = attendance.options_for(sheet.course, attended_on, is_same_course=is_same_course)
-    headings = [*dict.fromkeys(label for one in (options.constants, *(row.cells for row in records)) for label in one)]
-    checked = resource.check_records(records, headings, options.plus(accepted=[attendance.RESULT]), today=on)
-    if faults := [f"{lines[row.line - 1].place}：{one.message}" for row in checked.drafts for one in row.faults]:
-        raise ValidationError(faults)
-    resource.write(checked.written, actor=actor, reason="")
-    return Entered(len(checked.written), [*dict.fromkeys(one.message for row in checked.drafts for one in row.remarks)])
 
 
 @transaction.atomic

@@ -247,7 +247,7 @@ class ImportAttendanceView(CourseFormView):
 
     def perform(self, form: Any) -> Any:
         given, register = form.cleaned_data, registers.get(attendance.CODE)
-        options = attendance.options_for(self.object, given["attended_on"], is_same_course=given["is_same_course"])
+        options = attendance.options_for(self.object, given["attended_on"])
         (name, content), *more = [(upload.name, upload.read()) for upload in given["file"]]
         run = begin_import(register, name=name, content=content, more=more, options=options, actor=self.user)
         return look(run, actor=self.user)

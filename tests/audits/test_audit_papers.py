@@ -10,12 +10,12 @@ from audits.models import AuditPaper, PaperStatus
 from audits.services.findings import add_finding
 from audits.services.papers import (
     NothingAudited,
-    PaperIsOut,
     draft_audit_paper,
     drop_audit_paper,
     edit_audit_paper,
     issue_audit_paper,
 )
+from dispatches.errors import NoLongerDraft
 from history.errors import IssuedIsFrozen
 from history.writing import SYSTEM
 from incidents.statements.checks import Unfilled, WrongIssueDay, WrongPaperDay
@@ -96,7 +96,7 @@ class TestAfterAnAudit:
     def test_what_was_issued_stays_whatever_asks_for_a_change(self):
         paper = issued(filled(drafted()))
         for step in (lambda: filled(paper), lambda: drop_audit_paper(paper, reason="誤り", actor=SYSTEM)):
-            with pytest.raises(PaperIsOut, match="発出済"):
+            with pytest.raises(NoLongerDraft, match="発出済"):
                 step()
         paper.title = "別の件名"
         with pytest.raises(IssuedIsFrozen):

@@ -22,6 +22,7 @@ from audits.services.findings import (
 )
 from audits.services.results import reopen_audit, settle_audit
 from audits.views.printouts import result_fragment
+from history.errors import DomainError
 from history.writing import SYSTEM
 from notices.models import Notice
 from organization.models import Role
@@ -124,7 +125,7 @@ class TestWithdrawing:
     def test_the_last_finding_of_an_item_takes_its_answer_along_and_what_was_sent_stays(self, finding):
         office, page = signed_in(Role.OFFICE), reverse("withdraw_finding", args=[finding.pk])
         sent = set(Notice.objects.values_list("pk", "text"))
-        typed = boxes(office, page) | {"reason": "別の部屋に保管されていたため。", "reply-asked": "1"}
+        typed = boxes(office, page) | {"reason": "別の部屋に保管されていたため。"}
         for reply, field in [("", "reply"), ("unmet", "reply"), ("met", "evidence")]:
             assert list(office.post(page, typed | {"reply": reply, "evidence": ""}).context["form"].errors) == [field]
         assert office.post(page, typed | {"reply": "met", "evidence": "持出し簿を確認"}).status_code == 303
@@ -133,10 +134,15 @@ class TestWithdrawing:
         now = set(Notice.objects.values_list("pk", "text"))
         assert (sent < now, len(now - sent)) == (True, 1)
 
-    def test_without_an_answer_the_result_says_that_its_finding_is_withdrawn(self, finding):
+    def test_it_is_refused_without_the_answer(self, finding):
+        page = reverse("withdraw_finding", args=[finding.pk])
+        assert signed_in(Role.OFFICE).post(page, {"reason": "誤り"}).status_code == 422
+        with pytest.raises(DomainError, match="結果を選択"):
+            withdraw_finding(finding, reason="誤り", actor=SYSTEM, on=TODAY)
+
+    def test_a_stored_result_without_its_finding_says_that_it_is_withdrawn(self, finding):
         office = signed_in(Role.OFFICE)
-        assert office.post(reverse("withdraw_finding", args=[finding.pk]), {"reason": "誤り"}).status_code == 303
-        assert finding.item.answers.get().reply == Reply.UNMET
+        finding.store_as(SYSTEM, action="withdraw_finding", status=FindingStatus.WITHDRAWN, withdraw_reason="誤り")
         assert "行っていない（指摘事項は取消し）" in result_fragment(finding.audit)
         assert "確定を取り消して" in office.get(finding.audit.get_absolute_url()).text
 

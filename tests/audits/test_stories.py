@@ -129,8 +129,8 @@ def test_an_activity_has_its_story_and_both_days_too():
     )
     page = auditor.get(history_url(second), {"as_of": "2022-03-31"}).context
     assert (page["state"].row.id, page["faults"]) == (first.pk, [])
-    released = auditor.get(history_url(first.activity))
-    assert released.url == f"{reverse('activity_history', args=[first.activity_id])}?version={second.pk}"
+    of_identity = auditor.get(history_url(first.activity))
+    assert of_identity.url == f"{reverse('activity_history', args=[first.activity_id])}?version={second.pk}"
 
 
 def test_a_granted_request_for_abolition_is_not_told_as_withdrawn():

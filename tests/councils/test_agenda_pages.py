@@ -11,6 +11,7 @@ from django.utils import timezone
 from councils.agenda import agenda, ordering
 from councils.agenda.services.agenda import add_block, add_item, give_number, put_on_agenda, remove_agenda_item
 from councils.meetings.services.attendance import call_members
+from councils.meetings.waiting import proposal_key
 from councils.models import AgendaItem, Amendment, Answer, BlockKind, MeetingStatus
 from councils.papers.readiness import remarks, too_few_coming
 from councils.papers.services import add_paper
@@ -76,16 +77,16 @@ def test_a_file_comes_from_the_list_of_what_waits_into_a_block_that_is_made_for_
     proposal = accepted(LINKAGE)
     page = reverse("put_on_agenda", args=[meeting.pk])
     assert proposal.title in secretariat.get(meeting.get_absolute_url()).text
-    answer = secretariat.post(page, {"kind": "consultation", "proposal": proposal.pk})
+    answer = secretariat.post(page, {"waiting": proposal_key(proposal.pk)})
     assert answer.status_code == 303
     assert titles(meeting) == [proposal.title]
     assert secretariat.get(meeting.get_absolute_url()).context["waiting"] == []
 
 
 def test_what_no_page_offers_is_not_found(meeting, secretariat):
-    for given in [{"kind": "other"}, {"kind": "report", "proposal": "x"}, {"kind": "report"}]:
-        with rolled_back(given):
-            assert secretariat.post(reverse("put_on_agenda", args=[meeting.pk]), given).status_code == 404
+    given = {"kind": "consultation", "proposal": accepted(LINKAGE).pk}
+    assert secretariat.post(reverse("put_on_agenda", args=[meeting.pk]), given).status_code == 404
+    assert titles(meeting) == []
 
 
 def test_the_buttons_and_the_boxes_move_an_item_without_javascript(meeting, secretariat):

@@ -182,9 +182,8 @@ def test_minutes_without_the_ward_side_ask_for_it_before_they_are_settled(secret
     item.store_as(SYSTEM, action="edit_agenda_item", presenter="税務課")
     minutes = send_minutes(begin_minutes(adjourned(meeting), actor=SYSTEM), actor=SYSTEM)
     shown = secretary.get(minutes.get_absolute_url()).context["form"]
-    asked = secretary.post(
-        reverse("save_minutes", args=[minutes.pk]), {"then": "settle", "token": shown["token"].value()}
-    )
+    hidden = {name: shown[name].value() for name in ("token", "seen")}
+    asked = secretary.post(reverse("save_minutes", args=[minutes.pk]), hidden | {"then": "settle"})
     assert asked["Location"] == reverse("settle_minutes", args=[minutes.pk])
     assert send(secretary, asked["Location"], attending="税務課長").status_code == 303
     assert publish_minutes(minutes, actor=SYSTEM).ward_side == "税務課長"
@@ -199,8 +198,9 @@ def test_the_question_about_the_ward_side_keeps_the_request_for_approval(secreta
     minutes = send_minutes(begin_minutes(adjourned(meeting), actor=SYSTEM), actor=SYSTEM)
 
     def press():
-        token = secretary.get(minutes.get_absolute_url()).context["form"]["token"].value()
-        return secretary.post(reverse("save_minutes", args=[minutes.pk]), {"then": "settle-submit", "token": token})
+        shown = secretary.get(minutes.get_absolute_url()).context["form"]
+        hidden = {name: shown[name].value() for name in ("token", "seen")}
+        return secretary.post(reverse("save_minutes", args=[minutes.pk]), hidden | {"then": "settle-submit"})
 
     assert send(secretary, press()["Location"], titles="").status_code == 303
     assert "決裁を依頼しました" in secretary.get(minutes.get_absolute_url()).text

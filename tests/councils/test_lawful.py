@@ -9,6 +9,7 @@ from councils.agenda.lawful import OnlyReported
 from councils.agenda.services.agenda import NothingToBring, add_block, add_item, give_number, put_on_agenda
 from councils.meetings.services.meetings import EDITABLE, edit_meeting
 from councils.meetings.services.outcomes import record_outcome
+from councils.meetings.waiting import proposal_key
 from councils.models import BlockKind, Result, Subject
 from history.writing import SYSTEM
 from organization.models import Role
@@ -63,7 +64,7 @@ def test_a_file_that_can_no_longer_be_asked_about_is_reported_and_takes_effect(c
     page = reverse("put_on_agenda", args=[meeting.pk])
     assert page in board
     assert "諮問として受理" in board
-    client.post(page, {"kind": "report", "proposal": proposal.pk})
+    client.post(page, {"waiting": proposal_key(proposal.pk)})
     record = the_record(proposal)
     assert (record.status, record.route, record.valid_from) == ("scheduled", "report", date(2022, 6, 1))
     record_outcome(meeting.items.get(), result=Result.REPORTED, actor=SYSTEM)

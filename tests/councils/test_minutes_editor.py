@@ -118,7 +118,7 @@ def test_one_save_edits_removes_inserts_and_moves(client, minutes):
     typed = {
         "place": "庁議室", f"text-{first.pk}": "説明します。\r\n二点です。", f"remove-{report.pk}": "on",
         f"text-{report.pk}": "",
-        "transcript": "委員：質問です。", "after": first.pk, "then": f"up-{second.pk}",
+        f"said-{first.item_id}": "委員：質問です。", "then": f"up-{second.pk}",
     }  # fmt: skip
     save(client, minutes, opened(client, minutes) | typed)
     minutes.refresh_from_db()

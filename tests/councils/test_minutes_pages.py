@@ -160,18 +160,6 @@ def test_nobody_settles_what_was_not_checked(meeting):
         settle_minutes(minutes, actor=SYSTEM)
 
 
-def test_two_people_at_the_headings_see_both_versions(secretary, meeting):
-    minutes = begin_minutes(meeting, actor=SYSTEM)
-    form = secretary.get(page("edit_minutes", minutes)).context["form"]
-    given = {name: form[name].value() for name in form.fields}
-    secretary.post(page("edit_minutes", minutes), given | {"place": "第一委員会室"})
-    answer = secretary.post(page("edit_minutes", minutes), given | {"place": "第二委員会室"})
-    words = answer.content.decode()
-    assert answer.status_code == 422
-    assert "第一委員会室" in words
-    assert "第二委員会室" in words
-
-
 def test_the_page_of_long_minutes_asks_no_more_than_that_of_short_ones(secretary, django_assert_num_queries, meeting):
     minutes = begin_minutes(meeting, actor=SYSTEM)
     add_utterance(minutes, speaker="委員", text="伺います。", actor=SYSTEM)

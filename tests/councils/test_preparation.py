@@ -59,7 +59,7 @@ def current_view(visitor, url):
 
 def test_the_meetings_address_shows_the_view_that_it_has_reached(meeting, secretary):
     visitor = Visitor(secretary)
-    for route in ("view_meeting", "view_agenda", "meeting_papers", "put_on_agenda"):
+    for route in ("view_meeting", "view_agenda", "meeting_papers"):
         assert current_view(visitor, reverse(route, args=[meeting.pk])) == "準備"
     held = sitting(members=1, term=meeting.term)
     assert current_view(visitor, held.get_absolute_url()) == "当日"

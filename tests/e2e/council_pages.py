@@ -310,7 +310,6 @@ def minutes():
         Page("edit_meeting_paper", "shingikai", [paper.pk]),
         Page("attach_to_paper", "shingikai", [paper.pk]),
         Page("view_minutes", "shingikai", [written.pk]),
-        Page("edit_minutes", "shingikai", [written.pk]),
         Page("add_utterance", "shingikai", [written.pk], query=f"?after={said.pk}"),
         Page("settle_minutes", "shingikai", [checked.pk]),
         Page("return_minutes", "shingikai", [checked.pk]),

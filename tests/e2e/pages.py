@@ -211,7 +211,7 @@ EXCUSED = {
     "print_meeting_paper": "a PDF",
     "print_packet": "a PDF",
     "meeting_minutes": "leads to the minutes, or to the view 事後",
-    "put_on_agenda": "leads to the view 準備",
+    "put_on_agenda": "answers a POST and leads to the view 準備",
     "begin_minutes": "answers a POST and leads to the 要録",
     "print_council_letter": "a PDF",
     "export_council_letter": "a file for Word",

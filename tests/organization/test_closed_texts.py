@@ -72,7 +72,7 @@ WORDS = {row[0]: f"{PREFIX}{number:02}番" for number, row in enumerate(ROWS)}
 # Whoever has all these roles reads everything, and so finds the pages on which a word can stand.
 GUIDE_ROLES = [Role.SECRETARIAT, Role.AUDITOR, Role.ADMIN]
 # These differ from one user to the next.
-PERSONAL_PAGES = ["home", "notice_list", "calendar"]
+PERSONAL_PAGES = ["home", "notice_list", "due_calendar", "due_calendar_file"]
 # These print the product's own words, and nothing of a case.
 WITHOUT_CASES = re.compile("manual|master|layout|blank|mfa_|account_|logout|permission_table|health")
 PER_ROUTE = 3

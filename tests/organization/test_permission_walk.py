@@ -34,7 +34,7 @@ WITHOUT_PAGE = {
     "read_cell_comments": "a part of activity_history and personal_file_history",
     "read_speech": "a part of every page that quotes what was said on an item",
     "add_carried_items": "put_on_agenda does it",
-    **dict.fromkeys(["edit_utterance", "move_utterance", "remove_utterance"], "save_minutes does it"),
+    **dict.fromkeys(["edit_minutes", "edit_utterance", "move_utterance", "remove_utterance"], "save_minutes does it"),
     "inspect_file": "only the system does it, when a file is uploaded or is to go out",
     "keep_templates": "only the system does it, when it takes a sheet over from paper with its blank dates",
 }

@@ -33,7 +33,6 @@ NOT_ONCE = {
     "begin_record": "a part of `add_records` and `start_proposal`",
     "build": "saves nothing",
     "designate_staff": _ADDS,
-    "import_attendance": _ADDS,
     "record_attendance": _ADDS,
     "save_minutes": "its edits carry locks; the token is of the pasted text alone, and `_insert` is decorated",
     "started_with": "only reads",

@@ -116,7 +116,7 @@ def test_a_review_opens_filled_in_and_its_anomaly_starts_one_incident(ward):
         assert client.post(url, sent | wrong).status_code == 422, wrong
     found = {"anomalies": "深夜の照会", "action_taken": "調査中"}
     for answer in ({}, {"has_anomalies": "True"}, {"has_anomalies": "False"} | found):
-        assert client.post(url, sent | {"has_anomalies-asked": "1"} | answer).status_code == 422, answer
+        assert client.post(url, sent | answer).status_code == 422, answer
     review = page_after(client, url, sent | {"anomalies": "深夜の照会", "action_taken": "調査中"}).context["review"]
     assert periods(ward)[0] == ("10月分", "done")
     assert "深夜の照会" in client.get(reverse("report_log_incident", args=[review.pk])).text

@@ -257,14 +257,6 @@ def test_attendance_is_never_guessed(ward):
         assert (page.run.status, words in page.texts(QUESTIONS)[0]) == ("wrong", True), text
 
 
-def test_the_service_names_the_row_that_it_refuses(ward):
-    given = {"attended_on": TODAY, "token": uuid.uuid4(), "actor": ward.office, "on": TODAY}
-    with refused(ValidationError, "5行目：受講状況「保留」"):
-        courses.import_attendance(
-            ward.course, lines=[imports.Line("5行目", {"number": "21", "result": "保留"})], **given
-        )
-
-
 def test_a_department_ticks_its_own_absentees(ward):
     client, name = signed_in(ward.clerk), f"course_{ward.course.pk}"
     url, sent = reverse("record_attendance"), {"attended_on": "12/10", "token": uuid.uuid4()}

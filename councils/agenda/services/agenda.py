@@ -1,6 +1,5 @@
 """次第を作る: blocks, items and 諮問番号."""
 
-from collections.abc import Sequence
 from uuid import UUID
 
 from django.core.exceptions import ValidationError
@@ -179,10 +178,8 @@ def add_item(
 
 
 @transaction.atomic
-def put_on_agenda(
-    meeting: Meeting, proposal: Proposal, *, kind: str, actor: Actor, block: AgendaBlock | None = None
-) -> AgendaItem:
-    """案件の付議: as 諮問 or 報告 (`kind`), into `block`, else the last one of the kind; a first one is made.
+def put_on_agenda(meeting: Meeting, proposal: Proposal, *, kind: str, actor: Actor) -> AgendaItem:
+    """案件の付議: as 諮問 or 報告 (`kind`), into the last block of the kind; a first one is made.
 
     A file with records of both routes may stand in a block of each; what can no longer be asked is reported.
     One whose point is still open comes back as that 諮問.
@@ -198,12 +195,8 @@ def put_on_agenda(
         raise NothingToBring(proposal, kind)
     if (there := standing(kind).filter(proposal=proposal).select_related("meeting__body").first()) is not None:
         raise AlreadyOnAgenda(there)
-    if block is not None and block.kind != kind:
-        raise Misplaced(proposal.title, block.kind)
     asked = open_point(meeting, proposal) if kind == BlockKind.REPORT else None
-    if asked is not None:
-        block = _last_block(meeting, BlockKind.CONSULTATION, actor)
-    block = block or _last_block(meeting, kind, actor)
+    block = _last_block(meeting, BlockKind.CONSULTATION if asked else kind, actor)
     item = _add_item(
         block,
         actor,
@@ -222,26 +215,6 @@ def put_on_agenda(
 
 
 @transaction.atomic
-def put_all_on_agenda(
-    meeting: Meeting,
-    proposals: Sequence[Proposal],
-    *,
-    kind: str,
-    actor: Actor,
-    block: AgendaBlock | None = None,
-    numbered: bool = False,
-) -> list[AgendaItem]:
-    """Several proposals in their order, all or none; `numbered`: each 諮問 gets the next number.
-
-    Raises what `put_on_agenda` and `give_number` raise.
-    """
-    items = [put_on_agenda(meeting, proposal, kind=kind, block=block, actor=actor) for proposal in proposals]
-    for item in items if numbered and kind == BlockKind.CONSULTATION else ():
-        give_number(item, actor=actor)
-    return items
-
-
-@transaction.atomic
 def edit_agenda_item(
     item: AgendaItem,
     *,
@@ -249,11 +222,11 @@ def edit_agenda_item(
     presenter: str,
     lock: int,
     actor: Actor,
-    is_public: bool = True,
+    is_public: bool,
     closed_ground: str = "",
-    is_oral: bool | None = None,
+    is_oral: bool = False,
 ) -> AgendaItem:
-    """議題の編集: its words, who presents, whether the public may stay. Without `is_oral` that mark stays.
+    """議題の編集: its words, who presents, whether the public may stay.
 
     Raises StaleEdit, ValidationError (非公開 without ground).
     """
@@ -264,8 +237,7 @@ def edit_agenda_item(
     _retitle_paper(item, title, actor, "edit_agenda_item")
     item.title = title
     item.presenter = presenter
-    if is_oral is not None:
-        item.is_oral = is_oral
+    item.is_oral = is_oral
     item.is_public = is_public
     item.closed_ground = "" if is_public else closed_ground
     return item.store_as(actor, action="edit_agenda_item")

@@ -6,14 +6,12 @@ from typing import Any
 from django.contrib import messages
 from django.db import transaction
 from django.http import Http404, HttpRequest, HttpResponse
-from django.shortcuts import get_object_or_404
 from django.urls import reverse
 from django.utils import timezone
+from django.views.decorators.http import require_POST
 
-from common.text import row_number
 from common.views import go_to
 from councils.agenda import agenda
-from councils.agenda.candidates import ROUTES
 from councils.agenda.changes import agenda_changes
 from councils.agenda.forms import (
     AddItemForm,
@@ -40,16 +38,12 @@ from councils.meetings.views.steps import (
     StepView,
     find_meeting,
 )
-from councils.meetings.waiting import proposal_key
-from councils.models import AgendaBlock, AgendaItem, BlockKind, Consultation, Meeting, MeetingStatus
+from councils.models import AgendaBlock, AgendaItem, BlockKind, Consultation, MeetingStatus
 from councils.papers.enclosures import join_incident_report
-from councils.papers.services import number_file_papers
 from councils.strike_outs import CONSULTATION
-from organization import rules
 from organization.http import SignedInRequest
 from printing import output, sheets
 from printing.answering import answer_pdf
-from records.models import Proposal
 from web.refusals import refusals_as_message, refuse_output
 from web.side_effects import side_effects_as_message
 from web.strike_outs import StrikeOutView
@@ -168,24 +162,13 @@ class BringMatterView(StepView):
         return reverse("view_agenda", args=[result.meeting_id])
 
 
-def put_on_agenda(request: HttpRequest, pk: int) -> HttpResponse:
-    """案件の付議. Its former page is the list 付議待ち of the view 準備."""
+@require_POST
+def put_on_agenda(request: SignedInRequest, pk: int) -> HttpResponse:
+    """案件の付議: a button names one waiting matter, or all that the page showed."""
     meeting = find_meeting(request, "put_on_agenda", pk)
-    if request.method != "POST":
-        chosen = row_number(request.GET.get("chosen", ""))
-        query = {"chosen": proposal_key(chosen)} if chosen else None
-        return go_to(request, reverse("view_agenda", args=[pk], query=query))
-    if "waiting" in request.POST:
-        return _put_waiting(request, meeting)
-    kind = request.POST.get("kind") or request.GET.get("kind") or BlockKind.CONSULTATION
-    if kind not in ROUTES:
+    keys = set(request.POST.get("waiting", "").split())
+    if not keys:
         raise Http404
-    return _put(request, meeting, kind)
-
-
-def _put_waiting(request: HttpRequest, meeting: Meeting) -> HttpResponse:
-    """A button names one waiting matter, or all that the page showed."""
-    keys = set(request.POST["waiting"].split())
     with refusals_as_message(request), side_effects_as_message(request):
         added = add_waiting_matters(meeting, keys=keys, on=timezone.localdate(), actor=request.user)
         if len(added) == 1:
@@ -194,35 +177,6 @@ def _put_waiting(request: HttpRequest, meeting: Meeting) -> HttpResponse:
             messages.success(request, f"{len(added)}件を次第に追加しました。")
         if len(added) < len(keys):
             messages.info(request, f"{len(keys) - len(added)}件は、既に次第にあるか、付議待ちではなくなっています。")
-    return go_to(request, "view_agenda", pk=meeting.pk)
-
-
-def _put(request: HttpRequest, meeting: Meeting, kind: str) -> HttpResponse:
-    """Read the released fields: one `proposal`, or the ticked `proposals`."""
-    visible = rules.permitted(Proposal.objects.order_by("form_date", "pk"), request.user, "view_proposal")
-    blocks = meeting.blocks.filter(is_removed=False, kind=kind)
-    block = get_object_or_404(blocks, pk=_number(request, "block")) if request.POST.get("block") else None
-    keys = {row_number(key) for key in request.POST.getlist("proposals")}
-    with refusals_as_message(request):
-        if "proposal" in request.POST:
-            proposal = get_object_or_404(visible, pk=_number(request, "proposal"))
-            services.put_on_agenda(meeting, proposal, kind=kind, block=block, actor=request.user)
-            messages.success(request, f"「{proposal}」を次第に追加しました。")
-        elif "ticked" not in request.POST:
-            raise Http404
-        elif not keys:
-            messages.error(request, "次第に追加する案件を選択してください。")
-        else:
-            chosen, numbered = list(visible.filter(pk__in=keys - {None})), "numbered" in request.POST
-            if len(chosen) != len(keys):
-                raise Http404
-            with transaction.atomic():
-                services.put_all_on_agenda(
-                    meeting, chosen, kind=kind, block=block, numbered=numbered, actor=request.user
-                )
-                if numbered:
-                    number_file_papers(meeting, actor=request.user)
-            messages.success(request, f"{len(chosen)}件を次第に追加しました。")
     return go_to(request, "view_agenda", pk=meeting.pk)
 
 
@@ -245,7 +199,7 @@ class EditAgendaItemView(ItemFormView):
     heading = "議題の編集"
 
     def form_options(self) -> dict[str, bool]:
-        return {"is_asked": self.object.block.kind == BlockKind.CONSULTATION}
+        return {"is_consultation": self.object.block.kind == BlockKind.CONSULTATION}
 
 
 class RemoveAgendaItemView(ItemFormView):
@@ -305,10 +259,3 @@ def print_agenda(request: HttpRequest, pk: int) -> HttpResponse:
         record=f"{meeting}　次第",
         back=meeting.get_absolute_url(),
     )
-
-
-def _number(request: HttpRequest, name: str) -> int:
-    number = row_number(request.POST.get(name, ""))
-    if number is None:
-        raise Http404
-    return number

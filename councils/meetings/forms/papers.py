@@ -11,15 +11,13 @@ _ISSUED_PAPERS = {"report": Subject.INCIDENT, "audit_paper": Subject.AUDIT}
 
 
 def narrow_to_item(form: AddPaperForm, item: AgendaItem) -> None:
-    """Hide what the item settles. The fields stay, so that a program's POST is read as before."""
+    """Leave out what the item settles."""
     unrelated = [name for name, subject in _ISSUED_PAPERS.items() if item.subject != subject]
     if item.subject != Subject.ASSESSMENT and item.matter_kind != "annual-report":
         unrelated.append("matter")
     for name in unrelated:
-        form.fields[name].widget = forms.HiddenInput()
-        form.initial.pop(name, None)
+        form.fields.pop(name, None)
     form.fields["item"].widget = forms.HiddenInput()
-    form.fields["for_item"] = forms.BooleanField(required=False, initial=True, widget=forms.HiddenInput)
 
 
 class DistributionDayForm(StepForm):

@@ -18,7 +18,6 @@ from councils.agenda.numbering import next_consultation_number, next_meeting_num
 from councils.agenda.services.agenda import remove_agenda_item
 from councils.agenda.sheets import clock
 from councils.meetings import discrepancies, notifications
-from councils.meetings.locks import lock_meeting as lock_meeting  # released here
 from councils.meetings.locks import locked_meeting
 from councils.meetings.quorum import clock_of, counts_since, members_present, quorum_needed
 from councils.meetings.roster import AmbiguousTermError
@@ -67,13 +66,6 @@ class HasBegun(DomainError):
             f"{meeting}は既に開会したか、出席が記録されているため、将来の日（{format_date(day)}）に変更できません。"
             "延期するときは、先に「開会の取消し」を行うか、出欠を未入力に戻してください。議題と資料は残ります。"
         )
-
-
-class NumbersOfAnotherYear(DomainError):
-    """Released, and no longer raised: the 諮問 are numbered again."""
-
-    def __init__(self, number: int) -> None:
-        super().__init__(f"諮問第{number}号は、別の年度（期）の番号です。")
 
 
 class ClosedTooEarly(DomainError):

@@ -5,12 +5,12 @@ from datetime import date
 
 from django.db import transaction
 
-from councils.agenda.services.agenda import put_all_on_agenda
+from councils.agenda.services.agenda import give_number, put_on_agenda
 from councils.agenda.services.carry_overs import add_carried_items
 from councils.agenda.services.matters import bring_matter
 from councils.meetings.locks import locked_meeting
 from councils.meetings.waiting import WaitingMatter, waiting_matters
-from councils.models import AgendaItem, Meeting, MeetingPaper
+from councils.models import AgendaItem, BlockKind, Meeting, MeetingPaper
 from councils.papers.filings import add_filing_papers
 from history.writing import Actor
 from records.models import Proposal
@@ -26,7 +26,9 @@ def add_waiting_matters(meeting: Meeting, *, keys: Collection[str], on: date, ac
             add_carried_items(meeting, only=[line.source.pk], actor=actor)
         elif isinstance(line.source, Proposal):
             for kind in line.blocks:
-                (item,) = put_all_on_agenda(meeting, [line.source], kind=kind, numbered=True, actor=actor)
+                item = put_on_agenda(meeting, line.source, kind=kind, actor=actor)
+                if kind == BlockKind.CONSULTATION:
+                    give_number(item, actor=actor)
                 add_filing_papers(item, actor=actor)
         else:
             bring_matter(meeting, matter=line.source, actor=actor)

@@ -51,6 +51,7 @@ class EditAppointmentForm(SeatForm, RowForm):
 
     def __init__(self, *args: Any, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
+        # A page that was opened before a colleague's renaming has no such rows, and must not empty them.
         if not self.initial.get("former_names") or (self.is_bound and "former_names.surname" not in self.data):
             del self.fields["former_names"]
 

@@ -5,13 +5,13 @@ from typing import Any
 from django import forms
 
 from common.explicit_answers import question
-from common.forms import WardForm, WardModelForm
+from common.forms import WardForm
 from common.municipality import localize_lazy
 from common.validators import long_text, reason_text
 from councils.keeping import LIMIT
 from councils.minutes.closed_items import misplaced_speech_warning
 from councils.minutes.forms.ward_side import SpeakerFieldsForm
-from councils.minutes.services.minutes import HEADINGS, lacks_ward_side, needs_reason
+from councils.minutes.services.minutes import lacks_ward_side, needs_reason
 from councils.models import AgendaItem, Minutes
 from files.kinds import MEGABYTE
 from web.forms import RowForm, area, text_box, token_field
@@ -19,27 +19,6 @@ from web.forms import RowForm, area, text_box, token_field
 SPEAKERS = ["委員", "会長", "副会長"]
 _NOWHERE = "nowhere"
 _ELSEWHERE = "elsewhere"
-
-
-class HeadingsForm(WardModelForm):
-    """会議要録の見出し."""
-
-    lock = forms.IntegerField(widget=forms.HiddenInput)
-
-    class Meta:
-        model = Minutes
-        fields = [*HEADINGS]
-        widgets = {"members": area(4), "ward_side": area(3)}
-
-    @classmethod
-    def of(cls, minutes: Minutes) -> dict[str, Any]:
-        """What the boxes show."""
-        return {name: getattr(minutes, name) for name in (*HEADINGS, "lock")}
-
-    def arguments(self) -> dict[str, Any]:
-        """The service's arguments."""
-        given = self.cleaned_data.copy()
-        return {"lock": given.pop("lock"), "values": given}
 
 
 class AddUtteranceForm(RowForm):
@@ -84,7 +63,7 @@ class SettleMinutesForm(SpeakerFieldsForm):
                 self.add_offers(minutes.meeting, list(minutes.meeting.items.filter(is_removed=False)), [])
                 if not self.offered:
                     del self.fields["attending"]
-        if needs_reason(minutes) or "reason" in self.data:
+        if needs_reason(minutes) or "reason" in self.data:  # what was typed stays if the marks have gone meanwhile
             self.fields["reason"] = text_box("このまま確定する理由", required=False)
             self.needed |= {"reason"}
 

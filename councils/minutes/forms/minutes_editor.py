@@ -51,10 +51,9 @@ class MinutesEditorForm(SpeakerFieldsForm):
         validators=[text_up_to(MAX_TRANSCRIPT)],
         help_text="議題の件名だけの行で、議題ごとに振り分けます。件名の行がなければ、末尾に入ります。",
     )
-    after = forms.ModelChoiceField(Utterance.objects.none(), label="挿入位置", required=False)  # for programs
     token = forms.UUIDField(widget=forms.HiddenInput, initial=uuid.uuid4)
     shown = forms.CharField(widget=forms.HiddenInput, max_length=64)
-    seen = forms.CharField(widget=forms.HiddenInput, required=False)  # the digest of the whole minutes
+    seen = forms.CharField(widget=forms.HiddenInput)  # the digest of the whole minutes
 
     def __init__(self, data: QueryDict | None = None, *, minutes: Minutes, page: str | None = None) -> None:
         super().__init__(None if data is None else data.copy())
@@ -72,7 +71,6 @@ class MinutesEditorForm(SpeakerFieldsForm):
         self.pasted = Transcript()
         self.strayed: list[str] = []
         self._add_headings()
-        self.fields["after"].queryset = minutes.utterances.filter(is_removed=False)  # type: ignore[attr-defined]
         for section in self.sections:
             if section.key:
                 label = f"発言の追加：{section.title}"
@@ -129,7 +127,7 @@ class MinutesEditorForm(SpeakerFieldsForm):
     @property
     def is_outdated(self) -> bool:
         """Return whether a colleague or the meeting's record has changed the minutes since the page was opened."""
-        return self.cleaned_data["seen"] not in ("", self.initial["seen"])
+        return bool(self.cleaned_data["seen"] != self.initial["seen"])
 
     @property
     def heading_fields(self) -> list[forms.BoundField]:
@@ -259,7 +257,6 @@ class MinutesEditorForm(SpeakerFieldsForm):
             "edited": edited,
             "removed": removed,
             "pasted": self.pasted.speeches,
-            "after": given["after"],
             "token": given["token"],
         }
 

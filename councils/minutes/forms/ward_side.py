@@ -116,7 +116,7 @@ class WardSpeakersForm(SpeakerFieldsForm):
         return [self.explainer_fields(item) for item in self.explained]
 
     def clean(self) -> dict[str, Any]:
-        if "shown_titles" in self.data and not self.errors:
+        if not self.errors:
             self._keep_later_changes()
         self.clean_speakers("titles")
         return self.cleaned_data

@@ -29,14 +29,13 @@ def save_minutes(
     edited: Mapping[Utterance, Mapping[str, Any]] | None = None,
     removed: Sequence[Utterance] = (),
     pasted: Sequence[Speech] = (),
-    after: Utterance | None = None,
     token: UUID | None = None,
     ward_side: Sequence[str] | None = None,
     explainers: Mapping[int, str] | None = None,
 ) -> list[Utterance]:
     """All of it or nothing; returns the utterances that were added. The rows carry the locks that they were read with.
 
-    `pasted` goes behind `after`, else each speech to its item. The same `token` again adds nothing.
+    Each speech of `pasted` goes to its item. The same `token` again adds nothing.
     `ward_side` and `explainers` go into the meeting's record.
     Raises StaleEdit, AlreadySent, MemberNamed, ValidationError.
     """
@@ -57,7 +56,7 @@ def save_minutes(
         edit_utterance(row, lock=row.lock, actor=actor, **values)
     redraft_lines(minutes, actor)
     is_repeated = bool(pasted and token) and Utterance.objects.filter(token=token).exists()
-    added = _insert(minutes, pasted, after, token, actor) if pasted else []
+    added = _insert(minutes, pasted, token, actor) if pasted else []
     for row in Utterance.objects.filter(minutes=minutes, pk__in=[one.pk for one in removed]):
         remove_utterance(row, actor=actor)
     if added:
@@ -66,9 +65,7 @@ def save_minutes(
 
 
 @once()
-def _insert(
-    minutes: Minutes, pasted: Sequence[Speech], after: Utterance | None, token: UUID | None, actor: Actor
-) -> list[Utterance]:
+def _insert(minutes: Minutes, pasted: Sequence[Speech], token: UUID | None, actor: Actor) -> list[Utterance]:
     if token is not None and (first := Utterance.objects.filter(token=token).first()):
         return [first]
     rows = list(minutes.utterances.filter(is_removed=False))
@@ -77,15 +74,8 @@ def _insert(
         for speech in pasted
     ]
     added[0].token = token
-    if after is not None and after in rows:
-        at = rows.index(after) + 1
-        item = rows[at - 1].item  # what follows a closed item must not be published for want of one
-        for row in added:
-            item = row.item = row.item or item
-        rows[at:at] = added
-    else:
-        for speech, row in zip(pasted, added, strict=True):
-            rows.insert(_place_for(speech, rows), row)
+    for speech, row in zip(pasted, added, strict=True):
+        rows.insert(_place_for(speech, rows), row)
     for position, row in enumerate(rows):
         if row.pk is None:
             row.position = position

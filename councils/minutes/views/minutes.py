@@ -18,7 +18,6 @@ from councils.minutes.changes import minutes_changes
 from councils.minutes.excerpts import excerpt_for
 from councils.minutes.forms.minutes import (
     AddUtteranceForm,
-    HeadingsForm,
     ReturnMinutesForm,
     SettleMinutesForm,
 )
@@ -91,17 +90,6 @@ class MinutesFormView(MeetingFormView):
 
     def get_next_url(self, result: Any) -> Any:
         return self.object
-
-
-class EditMinutesView(MinutesFormView):
-    form_class = HeadingsForm
-    form_takes = {"instance": "object"}
-    service = services.edit_minutes
-    heading = "会議要録の見出し"
-
-    def get_service_row(self) -> Any:
-        """As saved: the form has written what was typed into its instance."""
-        return Minutes.objects.get(pk=self.object.pk)
 
 
 class AddUtteranceView(MinutesFormView):

@@ -2,7 +2,8 @@
 
 from datetime import date, timedelta
 
-from safeguards.imports import Line
+from exchange.rows import Place, Record
+from safeguards import attendance
 from safeguards.models import CourseAttendance, Designation
 from safeguards.services import courses, logs, plans, roster, self_checks
 from safeguards.services.self_checks import Said
@@ -31,6 +32,14 @@ def staff(w):
 @start(staff)
 def course(w):
     w.course = factories.course(w.plan)
+
+
+def import_attendance(w):
+    resource = attendance.AttendanceResource(token())
+    options = attendance.options_for(w.course, DAY)
+    rows = [Record(Place("", 1), {"職員番号": "0011"})]
+    checked = resource.check_records(rows, [*options.constants, "職員番号"], options, today=DAY)
+    resource.write(checked.written, actor=w.office, reason="")
 
 
 def cancel_attendance(w):
@@ -114,14 +123,7 @@ PAIRS = [
         lambda w: courses.cancel_course(w.result, reason=REASON, actor=w.office),
     ),
     Pair("record_attendance", course, lambda w: factories.attend(w.course, "0011", actor=w.clerk), cancel_attendance),
-    Pair(
-        "import_attendance",
-        course,
-        lambda w: courses.import_attendance(
-            w.course, lines=[Line("1行目", {"number": "0011"})], attended_on=DAY, token=token(), on=DAY, actor=w.office
-        ),
-        cancel_attendance,
-    ),
+    Pair("import_attendance", course, import_attendance, cancel_attendance),
     Pair(
         "submit_self_check",
         filled,

@@ -3,7 +3,7 @@
 from django.contrib import admin
 from django.db.models import Q, QuerySet
 
-from councils import visibility
+from councils import confidentiality
 from councils.meetings.views.meetings import MeetingListView
 from councils.models import AgendaItem, Appointment, Meeting, Member, Minutes
 from incidents.models import Incident
@@ -58,7 +58,7 @@ class MinutesAdmin(RegisterAdminMixin, ListAdmin):
     def get_printable(self, user: User, rows: QuerySet[Minutes]) -> QuerySet[Minutes]:
         """The kept PDF holds the closed speech too."""
         rows = super().get_printable(user, rows)
-        return rows if visibility.reads_all(user) else rows.exclude(pk__in=visibility.with_closed_speech())
+        return rows if confidentiality.reads_all(user) else rows.exclude(pk__in=confidentiality.with_closed_speech())
 
     def rows_of(self, departments: set[int]) -> Q:
         return Q(meeting__items__in=_items_of(departments))

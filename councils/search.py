@@ -6,7 +6,7 @@ from dataclasses import replace
 from datetime import date
 from typing import Any
 
-from councils import visibility
+from councils import confidentiality
 from councils.models import AgendaItem, Meeting, MeetingPaper, Minutes, MinutesStatus, Outcome, Utterance
 from organization import rules
 from organization.models import User
@@ -49,7 +49,7 @@ def register_documents() -> None:
                 Minutes: lambda rows: _of_meetings([row.meeting_id for row in rows]),
                 Meeting: lambda rows: _of_meetings([row.pk for row in rows]),
             },
-            drafts=lambda user: visibility.readable_items(user).values("pk"),
+            drafts=lambda user: confidentiality.readable_items(user).values("pk"),
             present=present,
         )
     )

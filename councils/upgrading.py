@@ -5,7 +5,7 @@ from typing import Any
 from django.db import DEFAULT_DB_ALIAS
 
 from common import newer
-from councils import visibility
+from councils import confidentiality
 from councils.minutes import search_minutes
 from councils.models import AgendaItem, MeetingPaper
 from councils.search import BEFORE_THE_COUNCIL, KIND
@@ -19,6 +19,6 @@ def after_migrate(using: str, **kwargs: Any) -> None:
     papers = MeetingPaper.objects.exclude(paper=None)
     closed = papers.exclude(paper__is_removed=False, paper__proposal__status__in=BEFORE_THE_COUNCIL)
     writing.renew_stored(KIND, closed.values("item"))
-    closed_minutes = visibility.with_closed_speech()
+    closed_minutes = confidentiality.with_closed_speech()
     writing.renew_stored(KIND, AgendaItem.objects.filter(meeting__in=closed_minutes.values("meeting")).values("pk"))
     writing.renew_stored(search_minutes.KIND, closed_minutes.values("pk"))

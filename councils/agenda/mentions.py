@@ -6,7 +6,7 @@ from django.db.models import Exists, OuterRef, Q, QuerySet
 from django.template.loader import render_to_string
 from django.utils.safestring import SafeString, mark_safe
 
-from councils import visibility
+from councils import confidentiality
 from councils.models import AgendaItem, CouncilLetter, FollowUp, FollowUpStatus, LetterKind, MeetingStatus, Outcome
 from councils.papers import filings
 from councils.papers.readiness import UNDER_WAY
@@ -111,7 +111,7 @@ def _mentions(rows: QuerySet[AgendaItem], user: User) -> list[ItemMention]:
     follow_ups = []
     if raising := [item.pk for item in items if item.has_follow_ups]:
         follow_ups = list(rules.permitted(raised, user, "view_followup").filter(item__in=raising))
-    hidden = visibility.hidden_among(items, user)
+    hidden = confidentiality.hidden_among(items, user)
     letters = CouncilLetter.objects.in_force().filter(item__in=[item for item in items if item.consultation_id])
     letters = letters.exclude(item__in=hidden, kind=LetterKind.OPINION)
     return [

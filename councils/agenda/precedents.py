@@ -3,7 +3,7 @@
 from collections import defaultdict
 from dataclasses import dataclass, field
 
-from councils import visibility
+from councils import confidentiality
 from councils.models import AgendaItem, BlockKind, MinutesStatus, Outcome, Utterance
 from councils.search import BEFORE_THE_COUNCIL, voted_together
 from organization.models import User
@@ -46,10 +46,10 @@ def similar_to(proposal: Proposal, user: User) -> list[Similar]:
     by_item = {one.item.pk: one for one in found}
     together = voted_together(by_item)
     asked = Utterance.objects.filter(item__in=together, is_removed=False, speaker="委員", minutes__status__in=_READ)
-    for said in asked.filter(item__in=visibility.readable_items(user)).order_by("position", "pk"):
+    for said in asked.filter(item__in=confidentiality.readable_items(user)).order_by("position", "pk"):
         for pk in together[said.item_id]:
             by_item[pk].questions.append(said)
-    hidden = visibility.hidden_among([one.item for one in found], user)
+    hidden = confidentiality.hidden_among([one.item for one in found], user)
     for one in found:
         if one.item.pk not in hidden:
             one.dissent = one.outcome.dissent

@@ -11,7 +11,7 @@ from django.utils.functional import cached_property
 from django.views.decorators.http import require_GET
 
 from common.text import row_number
-from councils import visibility
+from councils import confidentiality
 from councils.follow_ups import services
 from councils.follow_ups.forms import AnswerForm, CreateFollowUpForm, DropForm, EditFollowUpForm, ReportForm
 from councils.letters.drafting import departments_of
@@ -80,7 +80,7 @@ class FollowupListView(ListView):
         return "要望・宿題"  # released
 
     def filter_q(self, rows: Any, word: str) -> Any:
-        quoting = visibility.with_readable_passage(self.user).filter(passage__contains=word)
+        quoting = confidentiality.with_readable_passage(self.user).filter(passage__contains=word)
         return rows.filter(Q(task__contains=word) | Q(pk__in=quoting) | Q(department__name__contains=word))
 
     def filter_status(self, rows: Any, status: str) -> Any:
@@ -96,7 +96,7 @@ def view_followup(request: HttpRequest, pk: int) -> HttpResponse:
     is_unspoken = row.item_id is not None and row.utterance_id is None and not row.passage
     is_condition = is_unspoken and with_conditions().filter(item=row.item_id).exists()
     context = {"row": row, "may": rules.allowed(request.user, _ACTIONS, row), "is_condition": is_condition}
-    context["shows_passage"] = bool(row.passage) and visibility.with_readable_passage(request.user).contains(row)
+    context["shows_passage"] = bool(row.passage) and confidentiality.with_readable_passage(request.user).contains(row)
     return render(request, "councils/followup.html", context)
 
 

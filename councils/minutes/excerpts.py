@@ -3,7 +3,7 @@
 from django.utils import timezone
 from django.utils.safestring import SafeString
 
-from councils import visibility
+from councils import confidentiality
 from councils.minutes import sheets as minutes_sheet
 from councils.minutes.arrangement import arranged
 from councils.models import Minutes
@@ -15,10 +15,10 @@ _CLOSED_MEETING = {"speaker": "非公開", "paragraphs": ["この会議は、非
 
 def excerpt_for(minutes: Minutes, user: User) -> SafeString | None:
     """Return the sheet without what is closed to `user`, or None if they read all of it."""
-    if visibility.reads_all(user):
+    if confidentiality.reads_all(user):
         return None
     meeting = minutes.meeting
-    hidden = visibility.hidden_among(meeting.items.all(), user)
+    hidden = confidentiality.hidden_among(meeting.items.all(), user)
     if meeting.is_public and not hidden:
         return None
     rows = arranged(minutes)

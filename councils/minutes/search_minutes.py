@@ -7,7 +7,7 @@ from typing import Any
 
 from django.db.models import QuerySet
 
-from councils import visibility
+from councils import confidentiality
 from councils.minutes import editions
 from councils.minutes.sheets import public_said
 from councils.models import AgendaItem, Meeting, Minutes, MinutesStatus, Utterance
@@ -49,7 +49,7 @@ def register_documents() -> None:
 
 
 def _with_readable_closed_speech(actor: Actor) -> QuerySet:
-    rows = Minutes.objects.all() if visibility.reads_all(actor) else Minutes.objects.none()
+    rows = Minutes.objects.all() if confidentiality.reads_all(actor) else Minutes.objects.none()
     return rows.values("pk")
 
 

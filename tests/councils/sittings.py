@@ -54,3 +54,9 @@ def adjourned(meeting: Meeting) -> Meeting:
     """The meeting is over, whatever became of its items."""
     meeting.status = MeetingStatus.CLOSED
     return meeting.save_as(SYSTEM, action="close_meeting")
+
+
+def post_previewed(client, url, typed):
+    """Send the form of a 開催通知 after looking at its preview."""
+    preview = client.post(url, typed | {"preview": "1"})
+    return client.post(url, typed | {"previewed": preview.context.get("previewed", "")})

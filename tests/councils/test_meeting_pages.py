@@ -19,7 +19,7 @@ from history.writing import SYSTEM
 from organization.models import Role
 from organization.services import name_ward
 from tests.councils.factories import AppointmentFactory, BodyRuleFactory, TermFactory, meeting_of
-from tests.councils.sittings import consulted, sitting
+from tests.councils.sittings import consulted, post_previewed, sitting
 from tests.files.conftest import pdf
 from tests.home.dashboards import tasks
 from tests.organization.factories import person
@@ -93,8 +93,10 @@ def test_what_is_wrong_is_said_in_words_and_what_was_typed_stays(secretary):
 
 def test_the_notice_that_was_sent_stays_as_it_was(secretary):
     meeting = planned()
-    answer = secretary.post(
-        page("convene_meeting", meeting), {"issuing": "print", "reply_by": "", "text": "駐車場はありません。"}
+    answer = post_previewed(
+        secretary,
+        page("convene_meeting", meeting),
+        {"issuing": "print", "reply_by": "", "text": "駐車場はありません。"},
     )
     assert answer.status_code == 303
     notice = Convocation.objects.get()
@@ -109,8 +111,10 @@ def test_the_notice_that_was_sent_stays_as_it_was(secretary):
     assert told_again in secretary.get(page("view_meeting", meeting)).content.decode()
     again = secretary.get(page("convene_meeting", meeting)).context["form"]
     assert again["text"].value() == "駐車場はありません。"
-    secretary.post(
-        page("convene_meeting", meeting), {"issuing": "print", "reply_by": "", "text": "駐車場はありません。"}
+    post_previewed(
+        secretary,
+        page("convene_meeting", meeting),
+        {"issuing": "print", "reply_by": "", "text": "駐車場はありません。"},
     )
     assert told_again not in secretary.get(page("view_meeting", meeting)).content.decode()
     assert "第二委員会室" in text_of(content_of(Convocation.objects.get().file))
@@ -144,9 +148,11 @@ def test_the_notice_is_previewed_whole_and_numbered_on(secretary):
         assert words in shown.context["fragment"]
     assert html.fromstring(shown.text).xpath("//form[@id='page-form']//button[contains(., '発出')]")
     assert "仮" not in shown.context["fragment"]
-    assert secretary.post(url, {"issuing": "print", "text": "（記入してください）"}).status_code == 422
+    assert post_previewed(secretary, url, {"issuing": "print", "text": "（記入してください）"}).status_code == 422
     assert not Convocation.objects.exists()
-    secretary.post(url, {"issuing": "print", "issuer": "審議会会長"})
+    typed = {"issuing": "print", "issuer": "審議会会長"}
+    assert (secretary.post(url, typed).status_code, Convocation.objects.exists()) == (200, False)
+    post_previewed(secretary, url, typed)
     notice = Convocation.objects.get()
     assert (notice.document_number.endswith("通知第1号"), notice.issuer) == (True, "審議会会長")
     assert secretary.get(page("print_convocation", meeting)).content == content_of(notice.file)
@@ -170,7 +176,9 @@ def test_the_notice_asks_for_the_answer_on_a_slip(secretary):
 def test_a_reply_after_the_meeting_is_no_reply(secretary):
     meeting = planned()
     late = (meeting.held_on + timedelta(days=1)).isoformat()
-    answer = secretary.post(page("convene_meeting", meeting), {"issuing": "print", "reply_by": late, "text": ""})
+    answer = post_previewed(
+        secretary, page("convene_meeting", meeting), {"issuing": "print", "reply_by": late, "text": ""}
+    )
     assert (answer.status_code, "回答期限は" in answer.content.decode()) == (422, True)
     assert not Convocation.objects.exists()
 

@@ -246,7 +246,7 @@ def test_the_paper_about_audits_is_laid_before_the_meeting_as_it_was_issued(secr
 def test_a_report_that_is_still_a_draft_is_not_offered(secretary, meeting):
     told(meeting)
     form = secretary.get(page("add_meeting_paper", meeting)).context["form"]
-    assert list(form.fields["report"].queryset) == []
+    assert "report" not in form.fields
     untitled = {"item": meeting.items.get().pk, "number": "", "branch": "", "token": str(uuid.uuid4())}
     assert secretary.post(page("add_meeting_paper", meeting), untitled).status_code == 303
     assert meeting.papers.get().title == meeting.items.get().title

@@ -20,7 +20,7 @@ from organization.models import Role
 from records.states import Status
 from tests.councils.factories import TermFactory, meeting_of
 from tests.councils.letters import asked
-from tests.councils.sittings import adjourned, consulted, sitting, told
+from tests.councils.sittings import adjourned, consulted, post_previewed, sitting, told
 from tests.files.conftest import pdf
 from tests.home.dashboards import tasks
 from tests.organization.factories import person
@@ -155,7 +155,7 @@ def test_a_refused_notice_keeps_its_button_and_its_message_follows_the_sending(s
     given = {"issuing": "print", "previewed": refusal.context["previewed"]}
     assert secretary.post(url, given).status_code == 303
     assert "PDFを開いて印刷" in secretary.get(coming.get_absolute_url()).text
-    sent = secretary.post(url, {"issuing": "left", "sent_on": timezone.localdate(), "means": "letter"})
+    sent = post_previewed(secretary, url, {"issuing": "left", "sent_on": timezone.localdate(), "means": "letter"})
     assert "送付を登録しました" in secretary.get(sent["Location"]).text
 
 
@@ -164,7 +164,7 @@ def test_an_unsent_notice_of_a_moved_meeting_is_not_offered_for_sending(secretar
     told(coming)
     coming.store_as(SYSTEM, action="edit_meeting", starts_at=time(10))
     url = reverse("convene_meeting", args=[coming.pk])
-    secretary.post(url, {"issuing": "print"})
+    post_previewed(secretary, url, {"issuing": "print"})
     assert len(tasks(staff, "papers_to_send")) == 1
     coming.refresh_from_db()
     coming.store_as(SYSTEM, action="edit_meeting", **change)

@@ -20,6 +20,7 @@ from tests.audits import test_audit_papers as audit_papers
 from tests.audits.factories import planned
 from tests.councils import letters as council_letters
 from tests.councils.factories import TermFactory, meeting_of
+from tests.councils.sittings import post_previewed
 from tests.disclosures import letters
 from tests.dispatches.desk import TODAY, browser, choose
 from tests.incidents import test_statements as statements
@@ -71,9 +72,9 @@ def test_the_page_of_issue_asks_about_a_day_long_past():
     choose(Mode.RECORDED)
     client, url = browser(person(Role.SECRETARIAT)), reverse("convene_meeting", args=[meeting().pk])
     typed = {"issuing": "print", "approved_on": TODAY - timedelta(31), "approver": "総務部長"}
-    asked = client.post(url, typed)
+    asked = post_previewed(client, url, typed)
     assert (BOX in client.get(url).text, asked.status_code, BOX in asked.text) == (False, 422, True)
-    assert client.post(url, typed | {"is_day_confirmed": "on"}).status_code == 303
+    assert post_previewed(client, url, typed | {"is_day_confirmed": "on"}).status_code == 303
     assert "決裁を事後入力した日" in client.get(Dispatch.objects.get().get_absolute_url(), follow=True).text
 
 

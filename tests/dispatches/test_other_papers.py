@@ -36,7 +36,7 @@ from tests.audits import test_audit_papers as audit_papers
 from tests.audits.factories import AuditItemFactory, planned
 from tests.audits.factories import settled as settled_audit
 from tests.councils.factories import TermFactory, meeting_of
-from tests.councils.sittings import sitting, told
+from tests.councils.sittings import post_previewed, sitting, told
 from tests.disclosures.factories import received
 from tests.dispatches.desk import TODAY, approved, browser, choose, dispatch_of, groups, office, submitted
 from tests.home.dashboards import tasks
@@ -170,12 +170,12 @@ def test_a_convocation_is_approved_as_typed_and_a_second_one_names_the_first(des
     assert secretary.post(url, boxes(secretary, url) | typed | {"submit_for_approval": "1"}).status_code == 303
     dispatch = approve_dispatch(Dispatch.objects.latest("pk"), on=TODAY, actor=desk.head)
     form = boxes(secretary, url) | {"has_seal": "", "allow_missing": ""}
-    assert "内容が変わりました" in secretary.post(url, form | {"text": "別の文"}).text
+    assert "内容が変わりました" in post_previewed(secretary, url, form | {"text": "別の文"}).text
     with rolled_back():
         meeting.place = "別の会議室"
         meeting.save_as(SYSTEM, action="edit_meeting")
-        assert secretary.post(url, form).status_code == 422
-    assert secretary.post(url, form).status_code == 303
+        assert post_previewed(secretary, url, form).status_code == 422
+    assert post_previewed(secretary, url, form).status_code == 303
     with rolled_back():
         meeting.refresh_from_db()
         meeting.store_as(SYSTEM, action="edit_meeting", place="別の会議室")
@@ -202,7 +202,9 @@ def test_a_convocation_that_is_submitted_from_its_step_is_approved_as_its_page_o
     desk.department.store_as(SYSTEM, action="edit_organization", head_title="見本課長")
     dispatch = approve_dispatch(Dispatch.objects.latest("pk"), on=TODAY, actor=desk.head)
     assert dispatch.approver == f"{desk.head.name}　見本課長"
-    assert secretary.post(url, boxes(secretary, url) | {"has_seal": "", "allow_missing": ""}).status_code == 303
+    assert (
+        post_previewed(secretary, url, boxes(secretary, url) | {"has_seal": "", "allow_missing": ""}).status_code == 303
+    )
     assert Dispatch.objects.latest("pk").status == "issued"
 
 

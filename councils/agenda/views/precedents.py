@@ -10,7 +10,7 @@ from django.template.loader import render_to_string
 from django.views.decorators.http import require_GET
 
 from common.paging import ListPage
-from councils import visibility
+from councils import confidentiality
 from councils.agenda.precedents import similar_to
 from councils.models import AgendaItem, MeetingStatus, Result, Subject
 from councils.search import BEFORE_THE_COUNCIL, KIND
@@ -88,7 +88,9 @@ class PrecedentListView(ListView):
         documents = []
         if query:
             documents += documents_of(KIND, [item.pk for item in page.rows]).values()
-            closed = {item.pk for item in page.rows if item.is_closed} - visibility.hidden_among(page.rows, self.user)
+            closed = {item.pk for item in page.rows if item.is_closed} - confidentiality.hidden_among(
+                page.rows, self.user
+            )
             documents += documents_of(KIND, closed, Audience.DRAFT).values()
         for item in page.rows:
             own = [document for document in documents if document.identity == item.pk]

@@ -45,7 +45,8 @@ from councils.models import (
     MeetingStatus,
     Term,
 )
-from dispatches.steps import SUBMIT
+from dispatches.forms import ISSUING
+from dispatches.steps import AS_OFFERED, SUBMIT
 from dispatches.views.mixins import IssueMixin
 from history.errors import DomainError
 from organization.municipality import renewed_signature, signature
@@ -167,13 +168,13 @@ class ConveneMeetingView(IssueMixin, MeetingFormView):
 
     def form_valid(self, form: Any) -> HttpResponse:
         """What goes out was seen first: a notice that differs from its preview is shown again."""
-        seen = self.request.POST.get("previewed")
-        if seen is None and "preview" not in self.request.POST:
+        sent = self.request.POST
+        if sent.get(ISSUING) == AS_OFFERED:  # the button of its step, beside which nothing can be typed
             return super().form_valid(form)
         with refusals_in(form):
             preview = self._preview(form.cleaned_data)
-            if "preview" not in self.request.POST:
-                if seen == preview["previewed"] or SUBMIT in self.request.POST:  # the approver will read it
+            if "preview" not in sent:
+                if sent.get("previewed") == preview["previewed"] or SUBMIT in sent:  # the approver will read it
                     return super().form_valid(form)
                 messages.warning(self.request, "未発出です。変更後の印刷プレビューを確認してから、発出してください。")
             return render(self.request, self.template_name, self.get_context_data(form=form, **preview))

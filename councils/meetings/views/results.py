@@ -5,7 +5,7 @@ from django.shortcuts import render
 from django.views.decorators.http import require_GET
 
 from common.repeated_reads import shares_reads
-from councils import visibility
+from councils import confidentiality
 from councils.letters import queries
 from councils.meetings.letter_cells import letter_cells
 from councils.meetings.sections import RESULTS
@@ -50,7 +50,7 @@ def results_page(request: SignedInRequest, meeting: Meeting, *, roster: Roster |
         "parts": [
             (part, [(Row(line, line.outcome), letters.get(line.item.pk)) for line in part.lines]) for part in page.parts
         ],
-        "hidden_items": visibility.hidden_among([line.item for line in page.lines], request.user),
+        "hidden_items": confidentiality.hidden_among([line.item for line in page.lines], request.user),
         "has_opinions": bool(letters),
         "open_opinions": _open_opinions(page),
         "results": results,

@@ -114,8 +114,9 @@ def _said(identities: Collection[int]) -> Mapping[int, list[Line]]:
     found: dict[int, list[Line]] = defaultdict(list)
     columns = ("item", "item__is_public", "item__meeting__is_public", "speaker", "text")
     for item, is_item_public, is_meeting_public, speaker, text in rows.order_by("position", "pk").values_list(*columns):
-        # Items that had one vote may have different readers.
-        for asked in together[item] if is_item_public and is_meeting_public else {item}:
+        is_shared = is_item_public and is_meeting_public  # items that had one vote may have different readers
+        found_under = together[item] if is_shared else {item}
+        for asked in found_under:
             found[asked].append(Line(f"（{speaker}）", text))
     return found
 

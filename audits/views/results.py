@@ -65,7 +65,7 @@ def audit_precheck(request: HttpRequest, pk: int) -> HttpResponse:
         "audit": audit,
         "as_of": asked,
         "checked": checked,
-        "found": set() if hides_result(audit, request.user) else {one.text for one in audit.found},
+        "found": set() if hides_result(audit, request.user) else {finding.text for finding in audit.found},
         "may_find": rules.may_on(request.user, "add_finding", audit)
         and not is_own_audit(request.user, audit.department, timezone.localdate()),
         "total": sum(len(one.faults) for one in checked),

@@ -49,10 +49,10 @@ def similar_to(proposal: Proposal, user: User) -> list[Similar]:
     for said in asked.filter(item__in=confidentiality.readable_items(user)).order_by("position", "pk"):
         for pk in together[said.item_id]:
             by_item[pk].questions.append(said)
-    hidden = confidentiality.hidden_among([one.item for one in found], user)
-    for one in found:
-        if one.item.pk not in hidden:
-            one.dissent = one.outcome.dissent
+    hidden = confidentiality.hidden_among([similar.item for similar in found], user)
+    for similar in found:
+        if similar.item.pk not in hidden:
+            similar.dissent = similar.outcome.dissent
     return found
 
 

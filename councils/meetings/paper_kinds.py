@@ -66,7 +66,7 @@ class Convocations(PaperKind):
         return Q(kind=self.code, options__document_number__regex=".")
 
     def page(self, row: Any, options: Options) -> str:
-        """Its day, and a number that the application gives, are filled in at the issue."""
+        """The day, and an automatic number, are filled in at the issue."""
         today, notice = timezone.localdate(), Convocation(**_fields(options))
         notice.document_number = notice.document_number or "（発出時に付番）"
         values = notice_values(notice, row, today, convening.replacement(row))

@@ -1,11 +1,13 @@
 """What is checked before minutes or a 答申書 are published, and who counts as the 課 that presents a closed item."""
 
 from datetime import date
+from uuid import uuid4
 
 import pytest
 from django.urls import reverse
 from django.utils import timezone
 
+from councils.follow_ups.services import answer_followup, create_followup
 from councils.letters.services.publication import publish_opinion
 from councils.meetings.services.outcomes import record_outcome
 from councils.minutes.services.minutes import begin_minutes, send_minutes
@@ -19,6 +21,7 @@ from search import queries, writing
 from search.documents import Document, Line, kind_of
 from search.places import Audience
 from tests.councils import letters
+from tests.councils.factories import meeting_of
 from tests.councils.minutes import settled
 from tests.councils.sittings import adjourned, sitting, told
 from tests.organization.factories import DepartmentFactory, person
@@ -133,3 +136,16 @@ def test_a_migration_closes_the_speech_that_was_indexed_for_all_staff(monkeypatc
     assert queries.find(SPEECH, actor=clerk).total == 1
     after_migrate(using="default")
     assert [queries.find(SPEECH, actor=reader).total for reader in (clerk, SYSTEM)] == [0, 1]
+
+
+def test_the_answer_to_a_request_from_a_closed_item_is_reported_in_closed_session(client):
+    seed_layouts(SYSTEM)
+    item = closed_item(sitting())
+    asked = create_followup(item.meeting, kind="request", task=SPEECH, item=item, token=uuid4(), actor=SYSTEM)
+    answer_followup(asked, answer="調査しました。", lock=asked.lock, actor=SYSTEM)
+    later = meeting_of(item.meeting.term, held_on=timezone.localdate())
+    client.force_login(person(Role.SECRETARIAT))
+    typed = {"matter": f"follow-up-{asked.pk}", "block": "report", "subject": "free", "token": uuid4()}
+    assert client.post(reverse("add_agenda_item", args=[later.pk]), typed).status_code == 303
+    report = later.items.get()
+    assert (report.is_public, SPEECH in report.title) == (False, False)

@@ -121,7 +121,9 @@ class AddAgendaItemView(AgendaFormView):
         given = form.arguments()
         if matter := given.pop("matter", None):
             typed = {name: given[name] for name in ("title", "presenter", "closed_ground") if given[name]}
-            typed["is_public"], block = given["is_public"], None if isinstance(given["block"], str) else given["block"]
+            if not given["is_public"]:  # an unticked box must not open a matter that is closed by itself
+                typed["is_public"] = False
+            block = None if isinstance(given["block"], str) else given["block"]
             return bring_matter(self.object, matter=matter, block=block, typed=typed, actor=self.user)
         with transaction.atomic():
             if isinstance(given["block"], str):

@@ -24,8 +24,9 @@ Table = tuple[str, list[tuple[str, bool]], list[list[str]]]  # heading, columns 
 @require_GET
 def print_audit(request: SignedInRequest, pk: int) -> HttpResponse:
     """監査結果."""
-    audit = rules.find(audits_with_parts(), request.user, "print_audit", pk=pk)
+    audit = rules.find(audits_with_parts(), request.user, "view_audit", pk=pk)
     require_visible_result(audit, request.user, "print_audit")
+    rules.require(request.user, "print_audit", audit)
     return _printed(request, audit, _result_title(audit), result_fragment(audit))
 
 

@@ -142,7 +142,7 @@ class TestWithdrawing:
 
     def test_a_stored_result_without_its_finding_says_that_it_is_withdrawn(self, finding):
         office = signed_in(Role.OFFICE)
-        finding.store_as(SYSTEM, action="withdraw_finding", status=FindingStatus.WITHDRAWN, withdraw_reason="誤り")
+        finding.store_as(SYSTEM, action="edit_finding", status=FindingStatus.WITHDRAWN, withdraw_reason="誤り")
         assert "行っていない（指摘事項は取消し）" in result_fragment(finding.audit)
         assert "確定を取り消して" in office.get(finding.audit.get_absolute_url()).text
 

@@ -34,7 +34,11 @@ def office():
 def test_the_office_plans_an_audit_once_however_often_it_clicks(office):
     today, department = timezone.localdate(), DepartmentFactory(name="税務課")
     page = reverse("plan_audit")
-    given = boxes(office, page) | {"department": department.pk, "planned_on": today.isoformat(), "with_security": "on"}
+    given = without_ticks(office, page) | {
+        "department": department.pk,
+        "planned_on": today.isoformat(),
+        "with_security": "on",
+    }
     assert [office.post(page, given).status_code for _ in range(2)] == [303, 303]
     audit = Audit.objects.get()
     assert (audit.fiscal_year, audit.name, audit.with_security) == (fiscal_year.of(today), "区民部 税務課", True)
@@ -43,7 +47,7 @@ def test_the_office_plans_an_audit_once_however_often_it_clicks(office):
 def test_a_day_of_another_year_is_no_day_of_the_plan(office):
     page = reverse("plan_audit")
     next_year = fiscal_year.last_day(fiscal_year.of(timezone.localdate())) + timedelta(days=1)
-    given = boxes(office, page) | {"department": DepartmentFactory().pk, "planned_on": next_year.isoformat()}
+    given = without_ticks(office, page) | {"department": DepartmentFactory().pk, "planned_on": next_year.isoformat()}
     refused = office.post(page, given)
     assert (refused.status_code, "の日ではありません" in refused.content.decode()) == (422, True)
     assert not Audit.objects.exists()
@@ -53,13 +57,18 @@ def test_a_department_plans_no_audits():
     assert signed_in(Role.CLERK).get(reverse("plan_audit")).status_code == 403
 
 
+def without_ticks(client, url):
+    """A browser sends nothing for boxes that are not ticked."""
+    return {name: value for name, value in boxes(client, url).items() if not name.startswith("faults_")}
+
+
 def test_an_audit_is_written_up_and_settled_on_its_pages(office):
     """What the auditor saw, item by item; then the department is told."""
     items, today = eight_items(), timezone.localdate()
     audit = planned(fiscal_year=fiscal_year.of(today), planned_on=today)
     head = person(Role.HEAD, audit.department)
     page = reverse("answer_audit", args=[audit.pk])
-    given = boxes(office, page) | {"held_on": today.isoformat(), "remarks": "施錠を徹底している。"}
+    given = without_ticks(office, page) | {"held_on": today.isoformat(), "remarks": "施錠を徹底している。"}
     given |= {f"reply_{item.pk}": "met" for item in items} | {f"evidence_{item.pk}": "登録票" for item in items}
     assert office.post(page, given).status_code == 303
     to_attach = {"item": items[0].pk, "file": SimpleUploadedFile("登録票.png", picture().content)}
@@ -80,7 +89,7 @@ def test_what_is_said_needs_evidence(office):
     item, today = AuditItemFactory(), timezone.localdate()
     audit = planned(fiscal_year=fiscal_year.of(today), planned_on=today)
     page = reverse("answer_audit", args=[audit.pk])
-    refused = office.post(page, boxes(office, page) | {f"reply_{item.pk}": "met"})
+    refused = office.post(page, without_ticks(office, page) | {f"reply_{item.pk}": "met"})
     assert (refused.status_code, "アの確認資料を、この欄か" in refused.content.decode()) == (422, True)
 
 
@@ -89,7 +98,7 @@ def test_an_old_page_does_not_overwrite_what_was_written_since(office):
     today = timezone.localdate()
     audit = planned(fiscal_year=fiscal_year.of(today), planned_on=today)
     page = reverse("answer_audit", args=[audit.pk])
-    old = boxes(office, page)
+    old = without_ticks(office, page)
     assert office.post(page, old | {"remarks": "さきの所見"}).status_code == 303
     late = office.post(page, old | {"remarks": "あとの所見"})
     assert (late.status_code, "さきの所見" in late.content.decode()) == (422, True)

@@ -123,7 +123,7 @@ def test_one_save_edits_removes_inserts_and_moves(client, minutes):
     save(client, minutes, opened(client, minutes) | typed)
     minutes.refresh_from_db()
     assert [(row.text, row.item) for row in said(minutes)] == [
-        ("説明します。\n二点です。", first.item), ("伺います。", first.item), ("質問です。", first.item),
+        ("伺います。", first.item), ("説明します。\n二点です。", first.item), ("質問です。", first.item),
     ]  # fmt: skip
     assert minutes.place == "庁議室"
 

@@ -63,6 +63,9 @@ def test_a_coming_meeting_is_led_from_its_notice_to_its_packet(secretary):
     assert (again.status_code, Convocation.objects.exists()) == (200, False)
     assert secretary.post(convene, given | {"previewed": again.context["previewed"]}).status_code == 303
 
+    sending = shown(secretary, meeting)["primary"].button
+    assert sending.label == "送付を登録"
+    assert secretary.post(sending.url, {"sent_on": timezone.localdate(), "means": "letter"}).status_code == 303
     assert shown(secretary, meeting)["primary"].button.label == "根拠を選択"
     meeting.body.store_as(SYSTEM, action="edit_reference", omits_letters=True)
     step = shown(secretary, meeting)["primary"]

@@ -85,7 +85,6 @@ OWN_ACTS = {
     "edit_annual_report": "",
     "edit_layout": "SheetLayout.adopted_on",
     "edit_letter": "",
-    "edit_record": "",
     "extend_request": "",
     "import_columns": "",
     "import_values": "",

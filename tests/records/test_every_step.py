@@ -433,10 +433,10 @@ def attempts_beside(proposal):
         partial(data_categories.confirm_data_categories, record, sensitive_data="", number_data="", **stale),
         partial(supervision.add_supervision, record, values={"on": date.max}, token=token),
         partial(endings.answer_ending, record, note="", day=COUNCIL_DATE),
-        partial(reversals.undo_contract, record, reason=REASON),
+        partial(reversals.undo_contract, record, names=[], reason=REASON),
         partial(reversals.undo_ending_answer, record, reason=REASON),
         partial(reversals.undo_record_removal, record, reason=REASON),
-        partial(reversals.undo_completion, record, reason=REASON),
+        partial(reversals.undo_completion, record, names=[], reason=REASON),
         partial(reversals.undo_migration, record, reason=REASON),
         partial(paper_errata.correct_paper, paper, layout=layout(), texts={}, reason=REASON, **stale),
     ]

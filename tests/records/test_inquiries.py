@@ -185,7 +185,7 @@ class TestOnASubmittedUse:
             True,
             True,
         )
-        assert client.get(address).status_code == 403
+        assert client.get(address).status_code == 409
         assert signed_in(person(Role.AUDITOR)).post(address, typed).status_code == 403
 
     def test_it_finds_what_it_is_asked_on_its_first_page_and_nothing_else_of_the_thread_is_anybodys(

@@ -168,7 +168,7 @@ def test_the_office_reads_a_submitted_paper_and_does_not_write_it(client, paper)
     )
     client.force_login(person(Role.OFFICE))
     assert client.get(address("view_paper", paper)).status_code == 200
-    assert client.get(address("edit_paper", paper)).status_code == 409
+    assert client.get(address("edit_paper", paper)).status_code == 403
 
 
 def test_a_paper_taken_out_is_gone_from_the_file_and_told_in_its_history(client, clerk, paper):

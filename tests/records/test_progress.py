@@ -84,7 +84,7 @@ def test_the_contract_is_asked_for_after_the_acceptance_and_only_where_it_is_emp
     record.refresh_from_db()
     assert (record.contract_number, record.return_certificate_on.text) == ("契約第5号", "R5.4.10")
     linkage = add_sheet(new, LINKAGE)
-    assert own(Role.CLERK, new).get(reverse("record_contract", args=[LINKAGE, linkage.pk])).status_code == 403
+    assert own(Role.CLERK, new).get(reverse("record_contract", args=[LINKAGE, linkage.pk])).status_code == 409
 
 
 def test_a_record_links_to_the_impact_list_of_its_own_partner():

@@ -38,7 +38,7 @@ def clerk_of(record):
 def undo(client, action, record, actor, **typed):
     """By the button on the record's page, and never without a reason; returns whether the page still offers it."""
     with refused(ReasonRequired):
-        getattr(reversals, action)(record, reason="", actor=actor)
+        getattr(reversals, action)(record, reason="", actor=actor, **typed)
     url = reverse(action, args=[record.pk] if action == "undo_provider_answer" else [kind_of(record), record.pk])
     client.force_login(actor)
     assert url in client.get(record.get_absolute_url()).text

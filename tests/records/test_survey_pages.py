@@ -119,7 +119,7 @@ class TestASurveyOfOneUse:
         for name in ("view_surveysheet", "answer_survey", "submit_survey", "print_survey_sheet"):
             assert stranger.get(reverse(name, args=[sheet.pk])).status_code == 404
         surveying.close_survey(sheet.survey, actor=person(Role.OFFICE), on=timezone.localdate())
-        assert send(signed_in(clerk), sheet, typed(sheet, persons="1")).status_code == 403
+        assert send(signed_in(clerk), sheet, typed(sheet, persons="1")).status_code == 409
         assert "未提出のまま締切" in page(signed_in(clerk), "view_surveysheet", sheet.pk)
 
     def test_the_office_sees_who_has_not_answered_and_reminds_them(self, survey_of_one_use):
@@ -206,7 +206,7 @@ class TestASheetOfFourRows:
         answered(sheet)
         assert client.post(reverse("submit_survey", args=[sheet.pk])).status_code == 303
         assert "提出済" in page(client, "view_surveysheet", sheet.pk)
-        assert client.get(reverse("answer_survey", args=[sheet.pk])).status_code == 403
+        assert client.get(reverse("answer_survey", args=[sheet.pk])).status_code == 409
 
     def test_rows_by_consent_stand_apart_and_the_open_question_is_told_on_page_list_and_sheet(self, sheet):
         clerk, office = signed_in(person(Role.CLERK, sheet.department)), signed_in(person(Role.OFFICE))

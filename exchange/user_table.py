@@ -4,7 +4,6 @@ import unicodedata
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
-from datetime import date
 from typing import Any
 
 from django.core.exceptions import ValidationError
@@ -23,9 +22,9 @@ from exchange.resources import RegisterResource, Step, no_step
 from exchange.versioned import ID, id_text, is_number
 from history.bulk import create_all_as, save_all_as
 from history.writing import Actor
+from organization.administrators import Term, check_terms, keeping_an_administrator
 from organization.errors import LastAdministrator
 from organization.models import Assignment, Department, Role, User
-from organization.models.users import in_service
 
 BY_HAND_OVER = "所属や役割の変更は、「異動・引継ぎ」の画面で行ってください。"
 ROLES = {role.value: role.label for role in Role if role != Role.SYSTEM}
@@ -303,6 +302,7 @@ class UserResource(RegisterResource):
             return "訂正"
         return "新しい担当" if draft.target("username") in self.users else "新しい利用者"
 
+    @keeping_an_administrator()
     def write(self, drafts: Sequence[Draft], *, actor: Actor, reason: str, step: Step = no_step) -> None:
         """People first, then their charges. Raises LastAdministrator."""
         people = {draft.target("username"): self._person(draft) for draft in drafts if draft.is_new}
@@ -321,9 +321,6 @@ class UserResource(RegisterResource):
         save_all_as(list(touched.values()), actor, action=ACTION, reason=reason)
         create_all_as(charges, actor, action=ACTION, reason=reason)
         save_all_as(corrected, actor, action=ACTION, reason=reason)
-        administrators = Assignment.objects.as_of(self.today).filter(in_service("user__"), role=Role.ADMIN)
-        if not administrators.exists():
-            raise LastAdministrator
 
     def check_together(self) -> None:
         """Somebody stays an administrator, as `write` asks once more; told at the rows that take the charge away."""
@@ -341,17 +338,19 @@ class UserResource(RegisterResource):
         for draft in written:
             key = draft.state.get("id") or -draft.line
             charges[key] = tuple(draft.target(name) for name in ("username", "role", "valid_from", "valid_to"))
-        if any(active.get(name) and self._is_administrator(*charge) for name, *charge in charges.values()):
-            return
+        terms = [Term(*days) for name, role, *days in charges.values() if role == Role.ADMIN and active.get(name)]
+        try:
+            check_terms(terms)
+        except LastAdministrator as refusal:
+            self._blame(written, str(refusal))
+
+    def _blame(self, written: Sequence[Draft], message: str) -> None:
         names = {row.user.username for row in self.by_id.values() if row.role == Role.ADMIN}
         for draft in [draft for draft in written if draft.target("username") in names] or written[-1:]:
             labels = {change.column for change in draft.changes}
             column = next((name for name in ("is_active", "valid_to") if self.fields[name].label in labels), "")
             shown = self.fields[column].show(draft.target(column)) if column else ""
-            draft.faults.append(Fault(self.fields[column].label if column else "", shown, str(LastAdministrator())))
-
-    def _is_administrator(self, role: str, first: date | None, end: date | None) -> bool:
-        return role == Role.ADMIN and (first is None or first <= self.today) and (end is None or end > self.today)
+            draft.faults.append(Fault(self.fields[column].label if column else "", shown, message))
 
     def _write_charge(self, draft: Draft, charges: list[Assignment], corrected: list[Assignment]) -> None:
         standing = draft.standing.assignment if draft.standing else None

@@ -1,14 +1,13 @@
 """Saving a user or a role assignment from a form, for the master pages and the admin alike."""
 
-from django.db import transaction
-
 from organization import access_changes, rules
+from organization.administrators import keeping_an_administrator
 from organization.models import AccessChange, AccessChangeStatus, Assignment, User
 
 _ACTION = "edit_organization"
 
 
-@transaction.atomic
+@keeping_an_administrator()
 def save_user(user: User, *, password: str, actor: User, reason: str) -> AccessChange | None:
     """An empty `password` changes none. Returns the request, where another administrator must approve the password."""
     rules.require_action(actor, _ACTION)
@@ -27,7 +26,7 @@ def save_user(user: User, *, password: str, actor: User, reason: str) -> AccessC
     return pending
 
 
-@transaction.atomic
+@keeping_an_administrator()
 def save_assignment(assignment: Assignment, *, actor: User, reason: str) -> AccessChange | None:
     """More access for oneself is not saved where another administrator can approve it; returns that request."""
     rules.require_action(actor, _ACTION)

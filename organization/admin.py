@@ -14,8 +14,9 @@ from django_tasks_db.models import DBTaskResult
 
 from common.municipality import KINDS, MODEL_WARD, NEUTRAL, localize_lazy
 from common.publication import UNDECIDED
-from organization import access_changes, accounts, services
+from organization import access_changes, accounts, administrators, services
 from organization.admin_base import ReferenceAdmin
+from organization.errors import LastAdministrator
 from organization.models import (
     AccessChange,
     Assignment,
@@ -93,7 +94,19 @@ class DepartmentAdmin(OrganizationAdmin):
         return department.full_name
 
 
-class UserForm(forms.ModelForm):
+class _KeepsAdministratorForm(forms.ModelForm):
+    """Refuses beforehand what the service would, because the admin cannot show a refusal of `save_model`."""
+
+    def full_clean(self) -> None:
+        super().full_clean()
+        if self.is_bound and not self.errors:
+            try:
+                administrators.check_rows([self.instance])
+            except LastAdministrator as refusal:
+                self.add_error(None, str(refusal))
+
+
+class UserForm(_KeepsAdministratorForm):
     """A user with, if wanted, a new password."""
 
     new_password = forms.CharField(
@@ -142,7 +155,7 @@ def _is_pending(request: HttpRequest, change: AccessChange | None) -> bool:
     return change is not None
 
 
-class AssignmentForm(forms.ModelForm):
+class AssignmentForm(_KeepsAdministratorForm):
     """担当, with the reason that a new one needs for a watched role."""
 
     optional_notes = {"change_reason": "役割により必須"}

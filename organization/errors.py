@@ -79,7 +79,8 @@ class SuccessorNotChosen(DomainError):
 class LastAdministrator(DomainError):
     """管理者の不在: without any administrator nobody could give a charge again."""
 
-    default_message = "この日から管理者がいなくなります。先に別の管理者を登録してください。"
+    def __init__(self, day: date) -> None:
+        super().__init__(f"{format_date(day)}から管理者がいなくなります。先に別の管理者を登録してください。")
 
 
 class NothingToHandOver(DomainError):

@@ -7,6 +7,7 @@ from django.db.models import Model, QuerySet
 
 from history.writing import Actor
 from organization import rules
+from organization.models import Department
 
 
 def lock_rows(rows: QuerySet) -> None:
@@ -14,6 +15,11 @@ def lock_rows(rows: QuerySet) -> None:
     if connection.features.has_select_for_update:
         # Without `no_key`, a transaction that only adds a row that points here would wait too, at its commit.
         list(rows.select_for_update(no_key=True).order_by("pk").values_list("pk"))
+
+
+def lock_organization() -> None:
+    """Let one change of departments or people run at a time, because each is judged by everybody's roles."""
+    lock_rows(Department.objects.all())
 
 
 def lock_parents(row: Model) -> None:

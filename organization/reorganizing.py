@@ -10,10 +10,10 @@ from common import write_lock
 from common.text import name_key
 from history.writing import Actor, Write
 from organization import reassignment, rules
+from organization.administrators import keeping_an_administrator
 from organization.errors import (
     HasSections,
     KindsDiffer,
-    LastAdministrator,
     NamedTwice,
     NameTaken,
     NoDepartment,
@@ -21,11 +21,9 @@ from organization.errors import (
     SuccessorNotChosen,
     WorkWithoutKeeper,
 )
-from organization.models import Assignment, ChangeKind, Department, OrganizationChange, Role
+from organization.models import ChangeKind, Department, OrganizationChange
 from organization.models.changes import SPLIT_WAITS
-from organization.models.users import in_service
 from organization.moves import undo_log
-from organization.moves.services import lock_organization
 from organization.reassignment import Share, Way
 from organization.renaming import with_name
 from organization.services import succeed
@@ -62,6 +60,7 @@ class _Change:
 
 
 @write_lock.named_transaction("組織改正")
+@keeping_an_administrator()
 def reorganize(
     before: Sequence[Department],
     after: Sequence[Department | NewDepartment],
@@ -78,17 +77,13 @@ def reorganize(
     `organization.errors`, ReasonRequired, NotPermitted, ValidationError; then nothing is written.
     """
     rules.require_action(actor, ACTION)
-    lock_organization()
     before = list(Department.objects.select_for_update(of=("self",)).filter(pk__in=[one.pk for one in before]))
     check(before, after, on=on)
-    had_administrator = _has_administrator(on)
     change, record = _Change(on, actor, reason), _record(before, after, on)
     with undo_log.recorded(record, Write(actor, ACTION, reason)):
         created = [_create(one, before[0].kind, change) if isinstance(one, NewDepartment) else one for one in after]
         _succeed(before, created, change)
         _reassign(change, choices or {})
-    if had_administrator and not _has_administrator(on):
-        raise LastAdministrator
     work_moved.send(None, write=Write(actor, ACTION, reason), entered_at=undo_log.entered_at(record))
     return created
 
@@ -225,7 +220,3 @@ def _chosen(share: Share, row: Model, after: list[Department], choices: Mapping[
         return after[0]
     index = choices.get(reassignment.key_of_row(share, row), -1)
     return after[index] if 0 <= index < len(after) else None
-
-
-def _has_administrator(on: date) -> bool:
-    return Assignment.objects.as_of(on).filter(in_service("user__"), role=Role.ADMIN).exists()

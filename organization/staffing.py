@@ -8,9 +8,10 @@ from django.db.models import Q, QuerySet
 from history.writing import Actor, Write
 from organization import rules
 from organization.errors import AlreadyStandsIn, NothingToHandOver, NotTheHead
+from organization.locks import lock_organization
 from organization.models import Assignment, Department, Role, User
 from organization.moves.plans import Line, Plan
-from organization.moves.services import lock_organization, save_plan
+from organization.moves.services import save_plan
 from organization.moves.staff import Staff
 
 

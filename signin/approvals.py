@@ -4,6 +4,7 @@ from django.db import transaction
 
 from history.errors import DomainError
 from organization import access_changes, first_passwords
+from organization.administrators import keeping_an_administrator
 from organization.locks import locked
 from organization.models import AccessChange, AccessChangeKind, AccessChangeStatus, Assignment, User
 from signin.methods import apply_local
@@ -45,6 +46,7 @@ def reject_access_change(change: AccessChange, *, actor: User) -> AccessChange:
     return _close(change, AccessChangeStatus.REJECTED, actor, "reject_access_change")
 
 
+@keeping_an_administrator()
 def _assign(change: AccessChange, actor: User, reason: str) -> None:
     assignment = Assignment.objects.select_for_update().filter(pk=change.assignment["id"]).first() or Assignment()
     assignment.store_as(actor, action="approve_access_change", reason=reason, **change.assignment)

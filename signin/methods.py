@@ -9,6 +9,7 @@ from history.bulk import save_all_as
 from history.errors import DomainError
 from history.writing import SYSTEM, Actor
 from organization import access_changes, rules
+from organization.administrators import keeping_an_administrator
 from organization.models import AccessChange, AccessChangeKind, DirectoryState, SignInMethod, User
 from signin.models import Session
 
@@ -86,9 +87,9 @@ def apply_local(user: User, *, actor: Actor, reason: str) -> None:
         user.save_as(actor, action="change_credentials", reason=reason)
 
 
-@transaction.atomic
+@keeping_an_administrator()
 def hand_to_directory(user: User, *, actor: Actor, reason: str) -> None:
-    """Reverse `make_local`. Raises NotPermitted, ReasonRequired, NoDirectory."""
+    """Reverse `make_local`. Raises NotPermitted, ReasonRequired, NoDirectory, LastAdministrator."""
     rules.require_action(actor, "change_credentials")
     if not (settings.LDAP_SERVER or settings.OIDC_SERVER):
         raise NoDirectory

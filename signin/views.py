@@ -18,6 +18,7 @@ from django.views.decorators.cache import cache_control, never_cache
 from common import municipality
 from common.templatetags.ui import moment_text
 from common.views import answer_form, go_to
+from organization.errors import LastAdministrator
 from organization.forms import LoginForm, PasswordForm
 from organization.models import User
 from signin import buffering, keeping, methods, presenting, services
@@ -125,10 +126,16 @@ def restore_sign_in(request: HttpRequest, pk: int) -> HttpResponse:
     """ログインの回復."""
     user = get_object_or_404(User, pk=pk)
     form = RestoreForm(request.POST if request.method == "POST" else None, user=user)
-    if not form.is_valid():
-        context = {"form": form, "person": user, "directory_note": presenting.directory_note(user)}
-        return answer_form(request, "signin/restore.html", context, invalid=form.is_bound)
-    chosen = form.cleaned_data
+    if form.is_valid():
+        try:
+            return _restore(request, user, form.cleaned_data)
+        except LastAdministrator as refusal:
+            form.add_error("hand_to_directory", str(refusal))
+    context = {"form": form, "person": user, "directory_note": presenting.directory_note(user)}
+    return answer_form(request, "signin/restore.html", context, invalid=form.is_bound)
+
+
+def _restore(request: HttpRequest, user: User, chosen: dict[str, Any]) -> HttpResponse:
     by = {"actor": request.user, "reason": chosen["reason"]}
     with transaction.atomic():
         requested = [services.restore_sign_in(user, forget_factors=chosen["forget_factors"], **by)]

@@ -14,7 +14,8 @@ from administration.master_data.timelines import DatedRow, Timeline, as_new, row
 from common.wareki import format_date
 from history.errors import DomainError, ReasonRequired, StaleEdit
 from organization import rules
-from organization.models import AccessChange, User
+from organization.locks import lock_organization
+from organization.models import AccessChange, Assignment, User
 
 
 @dataclass(frozen=True)
@@ -38,6 +39,8 @@ def save_master(
     Raises NotPermitted, ReasonRequired, StaleEdit, ValidationError and DomainError.
     """
     rules.require_action(actor, master.action)
+    if isinstance(row, User | Assignment):
+        lock_organization()  # before the row, as a table of moves takes its locks
     if row.pk is None:
         _refuse_duplicate(row, master)
     else:

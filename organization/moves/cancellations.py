@@ -15,11 +15,9 @@ from history.bulk import save_all_as
 from history.errors import DomainError
 from history.writing import Actor, Write
 from organization import reassignment, rules
-from organization.errors import LastAdministrator
-from organization.models import Assignment, ChangeKind, Department, HandOver, OrganizationChange, Role, Succession
-from organization.models.users import in_service
+from organization.administrators import keeping_an_administrator
+from organization.models import Assignment, ChangeKind, Department, HandOver, OrganizationChange, Succession
 from organization.moves.followers import followers
-from organization.moves.services import lock_organization
 from organization.moves.staff import Staff
 from organization.moves.undo_log import entered_at, entries, values_of
 from organization.signals import work_moved
@@ -53,18 +51,16 @@ def obstacle(change: OrganizationChange, today: date) -> str:
 
 
 @write_lock.named_transaction("組織改正・異動の取消し")
+@keeping_an_administrator()
 def cancel_change(change: OrganizationChange, *, actor: Actor, reason: str) -> list[Assignment]:
     """Returns the roles that were left as they are. Raises NotCancellable, LastAdministrator, ApprovalRequired."""
     write, today = Write(actor, change.cancel_action, reason), timezone.localdate()
     rules.require_action(actor, write.action)
-    lock_organization()
     change = OrganizationChange.objects.select_for_update().get(pk=change.pk)
     if why := obstacle(change, today):
         raise NotCancellable(why)
     change.is_cancelled = True
     change.save_as(actor, action=write.action, reason=reason)
-    administrators = Assignment.objects.as_of(change.on).filter(in_service("user__"), role=Role.ADMIN)
-    had_administrator = administrators.exists()
     left = _restore_roles(change, today, write)
     _cancel(HandOver.objects.filter(pk__in=entries(change, HandOver)), write)
     if change.kind == ChangeKind.REORGANIZATION:
@@ -74,8 +70,6 @@ def cancel_change(change: OrganizationChange, *, actor: Actor, reason: str) -> l
     for follower in followers():
         if follower.code in saved:
             follower.cancel(saved[follower.code], change.on, write)
-    if had_administrator and not administrators.exists():
-        raise LastAdministrator
     return left
 
 

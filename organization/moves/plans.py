@@ -3,6 +3,7 @@
 import hashlib
 from collections import defaultdict
 from collections.abc import Sequence
+from copy import copy
 from dataclasses import dataclass, field
 from datetime import date
 from functools import cached_property
@@ -12,7 +13,7 @@ from django.utils import timezone
 from common.municipality import localize
 from common.wareki import format_date
 from history.writing import Actor
-from organization import access_changes, reassignment
+from organization import access_changes, administrators, reassignment
 from organization.errors import LastAdministrator
 from organization.models import Assignment, Department, DepartmentKind, HandOver, Role, User
 from organization.models.walking import reached
@@ -92,6 +93,7 @@ class Plan:
         for person, user in [(person, person.user) for person in self.people if person.user]:
             person.staying = [row for row in self.staff.of(user.pk) if row not in self._ending]
         self._check_departments()
+        self._check_administrators()
         self._check_access(actor)
 
     @property
@@ -285,16 +287,18 @@ class Plan:
                 if role != Role.HEAD and (pk, role) in ended and not holders[pk, role]
             ]
 
-    @property
-    def ends_administration(self) -> bool:
-        """Whether the last administrator goes."""
-        return any(row.role == Role.ADMIN for row in self._ending) and not any(
-            row.role == Role.ADMIN for row in self._after()
-        )
+    def _check_administrators(self) -> None:
+        changed = [row for person in self.people for row in person.beginning]
+        for row in self._ending:
+            ended = copy(row)
+            ended.valid_to = self.on
+            changed.append(ended)
+        try:
+            administrators.check_rows(changed)
+        except LastAdministrator as refusal:
+            self.faults.append(str(refusal))
 
     def _check_access(self, actor: Actor) -> None:
-        if self.ends_administration:
-            self.faults.append(str(LastAdministrator()))
         begun = [row for person in self.people for row in person.beginning]
         is_own = any(access_changes.is_self_grant(row, None, actor) for row in begun)
         if is_own and (others := access_changes.approvers(actor)):

@@ -10,7 +10,8 @@ from history.bulk import create_all_as, save_all_as
 from history.errors import DomainError
 from history.writing import Actor, Write
 from organization import rules
-from organization.errors import LastAdministrator
+from organization.administrators import keeping_an_administrator
+from organization.locks import lock_organization
 from organization.models import ChangeKind, Department, HandOver, OrganizationChange
 from organization.moves import undo_log
 from organization.moves.followers import followers
@@ -44,15 +45,9 @@ def move_staff(lines: Sequence[Line], *, on: date, actor: Actor, reason: str, se
     return save_plan(plan, Write(actor, "move_staff", reason))
 
 
-def lock_organization() -> None:
-    """One change at a time, because a plan is computed from everybody's roles. Rows that name a department go on."""
-    list(Department.objects.select_for_update(no_key=True).order_by("pk").values_list("pk"))
-
-
+@keeping_an_administrator()
 def save_plan(plan: Plan, write: Write) -> OrganizationChange:
-    """In the caller's transaction. A role that would begin on the day or later is cancelled instead of ended."""
-    if plan.ends_administration:
-        raise LastAdministrator
+    """A role that would begin on the day or later is cancelled instead of ended."""
     first, more = plan.moves[0].name, len(plan.moves) - 1
     title = f"{first}ほか{more:,}人" if more else first
     change = OrganizationChange(kind=ChangeKind.MOVES, on=plan.on, title=title, details="\n".join(plan.details))

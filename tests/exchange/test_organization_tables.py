@@ -6,8 +6,10 @@ from datetime import date
 import pytest
 from django.core.management import call_command
 from django.urls import reverse
+from django.utils import timezone
 from tablib import Dataset
 
+from common.wareki import format_date
 from exchange import importing, registers, services
 from exchange.applying import apply_run, check_run
 from exchange.drafts import Outcome
@@ -218,7 +220,7 @@ def test_the_last_administrator_does_not_go(section):
     )
     row = person(Role.ADMIN, section).assignments.get()
     given = charge(row.user.username, row.user.name, "収納課", "管理者", 管理番号=str(row.pk), 終了日="R6.3.31")
-    words = "この日から管理者がいなくなります。先に別の管理者を登録してください。"
+    words = f"{format_date(timezone.localdate())}から管理者がいなくなります。先に別の管理者を登録してください。"
     assert messages("users", given) == {"終了日": words}
     given = charge(row.user.username, row.user.name, "収納課", "管理者", 管理番号=str(row.pk), 有効="無効")
     assert messages("users", given) == {"有効": words}

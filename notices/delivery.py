@@ -99,6 +99,8 @@ def probe(address: str) -> None:
 @contextmanager
 def _session(address: str) -> Iterator[_Backend]:
     backend = _Backend()
+    if backend.password and not (backend.use_tls or backend.use_ssl):
+        raise ServerUnavailable("EMAIL_USE_TLS=false のため、パスワードを送信していません")
     fault: type[ServerFault] = ServerUnavailable
     try:
         backend.open()

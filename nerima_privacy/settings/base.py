@@ -229,8 +229,8 @@ EMAIL_USE_SSL = env.flag("EMAIL_USE_SSL", env.number("EMAIL_PORT", 25) == 465)  
 EMAIL_PORT = env.number("EMAIL_PORT", 465 if EMAIL_USE_SSL else 25)
 EMAIL_HOST_USER = env.text("EMAIL_HOST_USER", "")
 EMAIL_HOST_PASSWORD = env.text("EMAIL_HOST_PASSWORD", "")
-EMAIL_USE_TLS = env.flag("EMAIL_USE_TLS", False) and not EMAIL_USE_SSL  # STARTTLS
 EMAIL_CA_FILE = env.text("EMAIL_CA_FILE", "")
+EMAIL_USE_TLS = env.flag("EMAIL_USE_TLS", bool(EMAIL_HOST_PASSWORD or EMAIL_CA_FILE)) and not EMAIL_USE_SSL  # STARTTLS
 EMAIL_TIMEOUT = env.number("EMAIL_TIMEOUT", 60) or 60  # seconds for each reply; with 0 no socket would wait
 EMAIL_BACKEND = f"django.core.mail.backends.{'smtp' if EMAIL_HOST else 'dummy'}.EmailBackend"
 DEFAULT_FROM_EMAIL = env.text("MAIL_FROM", "nerima-privacy@localhost")

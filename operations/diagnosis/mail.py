@@ -34,8 +34,6 @@ def check_mail(test_address: str = "") -> Iterator[Finding]:
         return
     if settings.DEFAULT_FROM_EMAIL.endswith("@localhost"):
         yield warning("差出人が未設定のため、メールが拒否されることがあります。MAIL_FROM を設定してください。")
-    if settings.EMAIL_CA_FILE and not (settings.EMAIL_USE_TLS or settings.EMAIL_USE_SSL):
-        yield warning("EMAIL_CA_FILE がありますが、通信は暗号化されません。EMAIL_USE_TLS=true を設定してください。")
     try:
         if test_address:
             delivery.deliver(test_address, f"{SUBJECT_START}テストメール", _TEST_TEXT, key=uuid4().hex)
@@ -103,10 +101,8 @@ def _remedy(failure: delivery.ServerFault) -> str:
             f"{settings.EMAIL_TIMEOUT}秒以内に応答がありません。EMAIL_PORT と EMAIL_USE_SSL を確認し、"
             "応答の遅いサーバーでは EMAIL_TIMEOUT を延ばしてください。"
         )
-    # A server that wants TLS offers no AUTH before it.
-    wants_tls = "starttls" in reply or WANTS_TLS.search(reply) or isinstance(error, smtplib.SMTPNotSupportedError)
-    if wants_tls and not (settings.EMAIL_USE_TLS or settings.EMAIL_USE_SSL):
-        return "暗号化せずに接続しています。EMAIL_USE_TLS=true を設定してください。"
+    if remedy := _tls_remedy(reply):
+        return remedy
     if isinstance(error, smtplib.SMTPAuthenticationError) or reply.startswith("530") or WANTS_SIGN_IN.search(reply):
         return f"認証されていません。{_SIGN_IN}を確認してください。"
     if (isinstance(error, smtplib.SMTPSenderRefused) or "sender" in reply) and not REFUSES_RELAY.search(reply):
@@ -114,3 +110,17 @@ def _remedy(failure: delivery.ServerFault) -> str:
     if isinstance(failure, delivery.ServerUnavailable):
         return f"EMAIL_PORT、EMAIL_USE_TLS、EMAIL_USE_SSL と{_SIGN_IN}が、接続先に合うか確認してください。"
     return f"{_SIGN_IN}と、このサーバーからの送信や中継が許可されているかを、メールサーバーの管理者に確認してください。"
+
+
+def _tls_remedy(reply: str) -> str:
+    is_encrypted = settings.EMAIL_USE_TLS or settings.EMAIL_USE_SSL
+    is_about_tls = "starttls" in reply or WANTS_TLS.search(reply)
+    if not is_encrypted and (is_about_tls or settings.EMAIL_HOST_PASSWORD):
+        return "通信を暗号化しない設定です。EMAIL_USE_TLS=true を設定してください。"
+    if is_about_tls and settings.EMAIL_HOST_PASSWORD:
+        return (
+            "パスワードは、暗号化した通信でのみ送信します。メールサーバーの STARTTLS を有効にするか、"
+            "TLS のポート（587 または 465）を EMAIL_PORT に指定してください。どちらもできないときは、"
+            "このサーバーからの認証なしの送信を許可してもらい、EMAIL_HOST_PASSWORD を削除してください。"
+        )
+    return ""

@@ -162,7 +162,8 @@ def _mail_remedy(server_fault: str) -> str:
     return (
         f"メールサーバー（{settings.EMAIL_HOST}:{settings.EMAIL_PORT}）に送信できません（{server_fault}）。"
         "サーバーの状態、利用者名とパスワード（EMAIL_HOST_USER、EMAIL_HOST_PASSWORD）および差出人（MAIL_FROM）を"
-        f"確認してください。{queue.SERVER_PATIENCE.days}日間は、1時間以内の間隔で自動で再送します。"
+        "確認してください。対処方法は、doctor が表示します。"
+        f"{queue.SERVER_PATIENCE.days}日間は、1時間以内の間隔で自動で再送します。"
     )
 
 

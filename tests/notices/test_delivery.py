@@ -19,6 +19,7 @@ from history.writing import SYSTEM
 from notices import delivery, queue
 from notices.services import tell
 from operations.diagnosis.mail import check_mail
+from operations.diagnosis.report import left_after_upgrade
 from organization.models import Role
 from tests.configuring import configure
 from tests.notices.test_notices import mailed
@@ -37,16 +38,25 @@ class Session(StreamRequestHandler):
     def handle(self):
         with suppress(OSError):
             self.reply("greeting")
-            for line in self.rfile:
+            while line := self.rfile.readline():
                 command = line[:4].decode().upper()
                 self.server.commands.append(command)
-                if self.reply(command) == USUAL["DATA"]:
+                if command == "STAR":
+                    self.start_tls()
+                elif self.reply(command) == USUAL["DATA"]:
                     self.server.messages.append(message_from_bytes(b"".join(iter(self.rfile.readline, b".\r\n"))))
                     sleep(self.server.delay)
                     self.reply(".")
 
+    def start_tls(self):
+        self.wfile.write(b"220 go on\r\n")
+        self.request = self.server.tls.wrap_socket(self.request, server_side=True)
+        self.setup()
+
     def reply(self, stage):
         text = (USUAL | self.server.replies).get(stage, "250 ok")
+        if self.server.tls and text == USUAL["EHLO"]:
+            text = "250-mihon\r\n250-STARTTLS\r\n250 AUTH PLAIN"
         if text == HANG_UP:
             raise ConnectionAbortedError
         if text:
@@ -58,11 +68,31 @@ class Session(StreamRequestHandler):
 def server(settings):
     with ThreadingTCPServer(("127.0.0.1", 0), Session) as smtp:
         smtp.replies, smtp.commands, smtp.messages, smtp.delay = {}, [], [], 0
+        smtp.tls = None
         configure(settings, "EMAIL_", EMAIL_HOST="127.0.0.1", EMAIL_PORT=smtp.server_address[1])
         settings.WATCH_OPERATION, settings.DEFAULT_FROM_EMAIL = False, "見本 <privacy@city.example.jp>"
         Thread(target=smtp.serve_forever, args=[0.01]).start()
         yield smtp
         smtp.shutdown()
+
+
+@pytest.fixture
+def authority(server, tmp_path):
+    """Has the server offer STARTTLS, and gives the file of its certificate."""
+    path = certificate(tmp_path, "server")
+    server.tls = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
+    server.tls.load_cert_chain(path, tmp_path / "server.key")
+    return path
+
+
+def use_password(settings, **variables):
+    place = {"EMAIL_HOST": settings.EMAIL_HOST, "EMAIL_PORT": settings.EMAIL_PORT}
+    configure(settings, "EMAIL_", EMAIL_HOST_USER="mihon", EMAIL_HOST_PASSWORD="mihon", **place, **variables)
+
+
+@pytest.fixture
+def signed_in(authority, settings):
+    use_password(settings, EMAIL_CA_FILE=authority)
 
 
 @pytest.fixture
@@ -207,8 +237,7 @@ def due_again():
     DBTaskResult.objects.filter(task_path__contains=".send_").update(run_after=timezone.now())
 
 
-def test_a_fault_of_the_server_at_any_stage_blames_no_recipient_and_the_mail_follows(server, mailed, worker, settings):
-    settings.EMAIL_HOST_USER = settings.EMAIL_HOST_PASSWORD = "mihon"
+def test_a_fault_of_the_server_at_any_stage_blames_no_recipient_and_the_mail_follows(server, mailed, worker, signed_in):
     for replies in SERVER_FAULTS:
         server.replies = replies
         tell(mailed, "お知らせ。")
@@ -231,8 +260,7 @@ def test_a_server_without_the_starttls_that_is_asked_for_is_at_fault(server, mai
 
 
 @pytest.mark.postgresql_sweep
-def test_mails_outlast_an_expired_password_with_one_sign_in_an_hour(server, mailed, worker, state, settings):
-    settings.EMAIL_HOST_USER = settings.EMAIL_HOST_PASSWORD = "mihon"
+def test_mails_outlast_an_expired_password_with_one_sign_in_an_hour(server, mailed, worker, state, settings, signed_in):
     server.replies["AUTH"], mails = (
         "535 5.7.8 Password expired",
         DBTaskResult.objects.filter(task_path__contains="send"),
@@ -339,3 +367,38 @@ def test_port_465_speaks_tls_from_the_first_byte(server, mailed, worker, setting
     tell(mailed, "お知らせ。")
     worker()
     assert [message["To"] for message in server.messages] == ["shuno@example.jp"]
+
+
+def test_with_a_password_starttls_comes_first_unasked(server, authority, mailed, worker, settings, monkeypatch):
+    monkeypatch.setenv("SSL_CERT_FILE", authority)
+    use_password(settings)
+    tell(mailed, "お知らせ。")
+    worker()
+    assert (server.commands[:4], len(server.messages)) == (["EHLO", "STAR", "EHLO", "AUTH"], 1)
+
+
+def test_an_authority_alone_asks_for_starttls_too(server, authority, mailed, settings):
+    configure(settings, "EMAIL_", EMAIL_HOST="127.0.0.1", EMAIL_PORT=settings.EMAIL_PORT, EMAIL_CA_FILE=authority)
+    assert (list(check_mail()), server.commands[:2]) == ([], ["EHLO", "STAR"])
+
+
+@pytest.mark.parametrize(
+    ("offers_tls", "variables", "remedy"),
+    [
+        (False, {}, "EMAIL_HOST_PASSWORD を削除"),
+        (True, {}, "EMAIL_CA_FILE"),
+        (True, {"EMAIL_USE_TLS": "false"}, "EMAIL_USE_TLS=true"),
+    ],
+)
+def test_without_tls_the_password_stays_here_the_mail_waits_and_the_remedy_is_named(
+    server, authority, mailed, worker, settings, offers_tls, variables, remedy
+):
+    if not offers_tls:
+        server.tls = None
+    use_password(settings, **variables)
+    tell(mailed, "お知らせ。")
+    worker()
+    (finding,) = check_mail()
+    assert ("AUTH" in server.commands, server.messages, queue.backlog(timezone.now()).mails) == (False, [], 1)
+    assert (remedy in finding.message, finding.is_warning) == (True, False)
+    assert [finding.message] in [result.messages for result in left_after_upgrade()]

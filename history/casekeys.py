@@ -17,6 +17,8 @@ from django.db import connection, models
 
 from history.errors import DomainError
 
+_CHECKPOINT_WAIT = 2000  # milliseconds; while a checkpoint waits for readers, nobody can save
+
 
 class CaseKeyErased(DomainError):
     """廃棄済み: the data was encrypted with a key that has been destroyed."""
@@ -30,6 +32,12 @@ class WardKeyMissing(DomainError):
 
     def __init__(self) -> None:
         super().__init__("CASE_KEYS のいずれの鍵でも復号できません。システムの管理者に連絡してください。")
+
+
+class PurgePostponed(DomainError):
+    """A long read, such as a backup, still uses the pages that hold an erased key. The chore is tried again."""
+
+    default_message = "バックアップなどの実行中のため、消去した鍵を削除できませんでした。自動で再実行します。"
 
 
 def new_secret() -> bytes:
@@ -134,10 +142,27 @@ def bind_ward_keys() -> None:
 
 
 def purge_erased(now: datetime) -> None:
-    """Write the table anew: PostgreSQL keeps a row's former self in its file. SQLite overwrites it (secure_delete)."""
-    if connection.vendor == "postgresql" and CaseKey.objects.filter(erased_at__lte=now).exists():
-        with connection.cursor() as cursor:
-            cursor.execute("SELECT history_purge_keys()")  # as the table's owner, whoever serves
+    """Remove the former rows of erased keys from the database's files. Raises PurgePostponed."""
+    if not CaseKey.objects.filter(erased_at__lte=now).exists():
+        return
+    if connection.vendor == "sqlite":
+        _empty_write_ahead_log()
+        return
+    with connection.cursor() as cursor:
+        cursor.execute("SELECT history_purge_keys()")  # rewrites the table as its owner, whoever serves
+
+
+def _empty_write_ahead_log() -> None:
+    """`secure_delete` overwrites a key only in a new page of the log. The file and older pages of the log keep it."""
+    with connection.cursor() as cursor:
+        (usual_wait,) = cursor.execute("PRAGMA busy_timeout").fetchone()
+        cursor.execute(f"PRAGMA busy_timeout = {_CHECKPOINT_WAIT}")
+        try:
+            is_busy, _, _ = cursor.execute("PRAGMA wal_checkpoint(TRUNCATE)").fetchone()
+        finally:
+            cursor.execute(f"PRAGMA busy_timeout = {usual_wait}")
+    if is_busy:
+        raise PurgePostponed
 
 
 def encrypt(text: str) -> str:

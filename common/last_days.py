@@ -1,14 +1,12 @@
 """Settings store the first day after their period (`valid_to`), while people name its last day.
 
-Pages ask for the last day and show it. A program that posts `valid_to` still means the day after.
+Pages ask for the last day and show it.
 """
 
-from collections.abc import Mapping
 from datetime import date, timedelta
 from typing import Any
 
 from django import forms
-from django.core.exceptions import ValidationError
 from django.db.models import Model
 
 from common.formfields import WholeDateField
@@ -44,16 +42,6 @@ def short_last_day(valid_to: date | None) -> str:
     return format_date(valid_to - _DAY, "short") if valid_to else ""
 
 
-class _LastDayInput(forms.TextInput):
-    def value_from_datadict(self, data: Mapping[str, Any], files: object, name: str) -> str | None:
-        if STORED not in data:
-            return data.get(name)
-        try:
-            return last_day_text(WholeDateField(required=False).clean(data[STORED]))
-        except ValidationError:
-            return str(data[STORED])  # the field refuses it in the same words
-
-
 class _LastDayBoundField(WardBoundField):
     def __init__(self, form: forms.BaseForm, field: forms.Field, name: str) -> None:
         super().__init__(form, field, name)
@@ -81,7 +69,7 @@ class LastDayForm(forms.BaseForm):
             self.fields[STORED] = LastDayField(
                 label=last_day_label(model),
                 required=stored.required,
-                widget=_LastDayInput(stored.widget.attrs),
+                widget=forms.TextInput(stored.widget.attrs),
                 help_text="この日を含みます。",
             )
 

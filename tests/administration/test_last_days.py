@@ -1,4 +1,4 @@
-"""Every page asks for the last day of a period, and a posted `valid_to` is still the day after."""
+"""Every page asks for the last day of a period."""
 
 from datetime import date
 
@@ -34,8 +34,7 @@ def test_no_form_asks_for_the_day_after(rf):
 
 
 @pytest.mark.parametrize("route", ["edit_master", "end_master", "admin"])
-@pytest.mark.parametrize("sent", [{"last_day": "R13.3.31"}, {"valid_to": "2031-04-01"}])
-def test_the_last_day_is_included(route, sent):
+def test_the_last_day_is_included(route):
     row = ReminderDay(days=45, valid_from=date(2031, 3, 31)).save_as(SYSTEM, action="edit_reference")
     (master,) = [master for master in all_masters().values() if master.model is ReminderDay]
     url = reverse("admin:records_reminderday_change", args=[row.pk])
@@ -45,7 +44,7 @@ def test_the_last_day_is_included(route, sent):
     values = {"days": 45, "valid_from": "R13.3.31", "basis": "見本", "change_reason": "見直し"}
     values["lock"] = row.history.get().history_id
     assert "初日（令和13年3月31日）以後の日に" in client.post(url, values | {"last_day": "R13.3.30"}).text
-    assert client.post(url, values | sent).status_code in (302, 303)
+    assert client.post(url, values | {"last_day": "R13.3.31"}).status_code in (302, 303)
     row.refresh_from_db()
     assert row.valid_to == APRIL
     lists = [master.list_url, reverse("admin:records_reminderday_changelist")]

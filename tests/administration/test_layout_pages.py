@@ -169,7 +169,7 @@ def test_the_admin_keeps_what_the_law_asks_of_a_letter_in_a_stored_version_and_i
     layout.save_as(SYSTEM, action="edit_reference")
     wording = parts.with_texts(layout.as_mapping(), {("wording", "sections", "due", "text"): "なし"})["wording"]
     sent = {"code": layout.code, "title": layout.title, "wording": json.dumps(wording), "change_reason": "見本"}
-    stored = {"valid_from": layout.valid_from or "", "valid_to": layout.valid_to}
+    stored = {"valid_from": layout.valid_from or "", "last_day": "2099-03-31"}
     for route, key, period in (("change", [layout.pk], stored), ("add", [], {"valid_from": layout.valid_to})):
         answer = office.post(reverse(f"admin:printing_sheetlayout_{route}", args=key), sent | period)
         assert "{due}" in answer.context["adminform"].form.errors["wording"][0]

@@ -75,8 +75,8 @@ def test_a_choice_is_added_edited_ended_and_copied_with_its_trail(office):
     assert list(send(office, edit, name="誤送付").context["form"].errors) == ["change_reason"]
     assert send(office, f"{edit}?next=/", name="誤送付", change_reason="誤記")["Location"] == "/"
     for day in ("", "R5.3.1", "R6.2.30"):
-        assert send(office, end, valid_to=day, change_reason="統合").status_code == 422
-    assert send(office, end, valid_to="R6.4.1", change_reason="統合", name="無視される").status_code == 303
+        assert send(office, end, last_day=day, change_reason="統合").status_code == 422
+    assert send(office, end, last_day="R6.3.31", change_reason="統合", name="無視される").status_code == 303
     kind.refresh_from_db()
     assert (kind.name, kind.position, kind.valid_to) == ("誤送付", 1, date(2024, 4, 1))
     trail = kind.history.order_by("history_id").values_list("action", "history_user_id", "history_change_reason")
@@ -143,7 +143,7 @@ def test_more_access_for_an_administrator_waits_for_the_second_one(admin):
     ended.save_as(other, action="edit_organization", reason="兼務")
     answers = [
         send(admin, url("create_master", "assignments"), **typed),
-        send(admin, url("end_master", "assignments", ended), valid_to="2099-04-01", change_reason="延長"),
+        send(admin, url("end_master", "assignments", ended), last_day="2099-03-31", change_reason="延長"),
         send(admin, url("edit_master", "users", other), new_password=PASSWORD, change_reason="失念"),
     ]
     assert [answer["Location"] for answer in answers] == [reverse("access_change_list")] * 3
@@ -164,10 +164,10 @@ def test_the_one_municipality_is_made_once_and_then_edited_at_the_same_address(a
 
 def test_an_end_that_overlaps_the_next_period_is_refused_above_the_form(admin):
     new = url("create_master", "organ-heads")  # the only 実施機関 is chosen already
-    send(admin, new, title="区長", name="前任", valid_to="R4.4.1")
+    send(admin, new, title="区長", name="前任", last_day="R4.3.31")
     send(admin, new, title="区長", name="後任", valid_from="R4.4.1")
     address = url("end_master", "organ-heads", OrganHead.objects.get(name="前任"))
-    form = send(admin, address, valid_to="R5.4.1", change_reason="誤記").context["form"]
+    form = send(admin, address, last_day="R5.3.31", change_reason="誤記").context["form"]
     assert "期間が重なっています" in form.non_field_errors()[0]
 
 

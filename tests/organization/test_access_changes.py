@@ -118,7 +118,7 @@ def test_ones_own_role_is_shortened_at_once_and_backdated_only_with_approval(adm
     url = reverse("admin:organization_assignment_change", args=[own.pk])
     values = {"user": admin.pk, "department": department.pk, "role": "office", "change_reason": "修正"}
     browser(admin).post(url, values | {"valid_from": "R2.4.1"})
-    browser(admin).post(url, values | {"valid_from": str(today), "valid_to": str(today + timedelta(days=9))})
+    browser(admin).post(url, values | {"valid_from": str(today), "last_day": str(today + timedelta(days=8))})
     own.refresh_from_db()
     assert (own.valid_from, own.valid_to) == (today, today + timedelta(days=9))
     assert AccessChange.objects.filter(status="pending").count() == 1

@@ -136,7 +136,7 @@ def test_two_managers_of_one_department_at_once_are_saved_with_a_warning(ward):
     assert all(words in warning for words in ("保育課の保護責任者", "「見本 71」と「見本 72」", "指定の最終日"))
     first, client = Designation.objects.get(number="71"), signed_in(ward.office)
     for lock, (last, overlaps) in enumerate([(LATER + timedelta(days=1), True), (LATER, False)]):
-        sent = {"name": first.name, "valid_from": first.valid_from, "valid_to": last, "lock": lock}
+        sent = {"name": first.name, "valid_from": first.valid_from, "last_day": last - timedelta(days=1), "lock": lock}
         page = page_after(client, reverse("edit_designation", args=[first.pk]), sent).text
         first.refresh_from_db()
         assert (first.valid_to, "期間が重複しています" in page) == (last, overlaps)

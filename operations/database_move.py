@@ -26,7 +26,6 @@ from history.links import Link
 from history.snapshots import snapshot
 from search.models import SearchDocument
 
-MARKER = UNFINISHED_MOVE
 _LOCK = 4_207_135_903  # any number that no other advisory lock of the database has
 _DERIVED = (SearchDocument, IndexedChange)
 _BATCH = 500
@@ -60,7 +59,7 @@ def move(url: str, report: Report) -> int:
         if _last_link() != last_link:
             raise MoveRefused("移行中に移行元へ書込みがありました。サーバーを停止してから、もう一度実行してください。")
         _execute(target, "ANALYZE")
-        _execute(target, f"DROP TABLE {MARKER}")
+        _execute(target, f"DROP TABLE {UNFINISHED_MOVE}")
     return sum(counts.values())
 
 
@@ -107,11 +106,11 @@ def _claim(target: BaseDatabaseWrapper) -> None:
         )
     tables = set(target.introspection.table_names(include_views=True))
     if not tables:
-        _execute(target, f"CREATE TABLE {MARKER} ()")
+        _execute(target, f"CREATE TABLE {UNFINISHED_MOVE} ()")
         return
-    if MARKER not in tables:
+    if UNFINISHED_MOVE not in tables:
         raise MoveRefused("移行先のデータベースが空ではありません。空のデータベースを作成して指定してください。")
-    for table in sorted(tables - {MARKER}):  # one by one: all at once would need more locks than a server has
+    for table in sorted(tables - {UNFINISHED_MOVE}):  # one by one: all at once would need more locks than a server has
         _execute(target, f"DROP TABLE IF EXISTS {target.ops.quote_name(table)} CASCADE")
     _execute(target, "DROP FUNCTION IF EXISTS history_purge_keys")
 

@@ -57,7 +57,7 @@ class WardForm(forms.ModelForm):
         if values.get("name") and not values.get("kind") and not values["name"].endswith(KINDS):
             self.add_error("kind", "名称の末尾から種類を判別できません。種類を選択してください。")
         if values.get("name") != MODEL_WARD:  # an empty name of an office would fall back to that ward's
-            values |= {name: words for name, words in NEUTRAL.items() if values.get(name) == "" and name in self.data}
+            values |= {name: words for name, words in NEUTRAL.items() if values.get(name) == ""}
         return values
 
 

@@ -59,7 +59,7 @@ class MovesForm(StepForm):
     rows = forms.Field(
         label="異動者", required=False, widget=TableWidget(COLUMNS, blank_rows=BLANK_ROWS, most=MOST_ROWS)
     )
-    seen = forms.CharField(required=False, max_length=64, widget=forms.HiddenInput)
+    seen = forms.CharField(required=False, max_length=64, widget=forms.HiddenInput)  # empty until the preview
 
     optional_notes = {"rows": "ファイルも貼付けもない場合は必須"}
 

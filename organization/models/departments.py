@@ -16,7 +16,6 @@ from history.models import TrackedQuerySet
 from history.periods import PeriodQuerySet
 from history.writing import Actor
 from organization.models.changes import Cancellable, StandingManager
-from organization.models.municipality import Ward as Ward  # its first home
 from organization.models.walking import reached
 from organization.scoping import DepartmentScoped
 

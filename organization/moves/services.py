@@ -27,7 +27,7 @@ class PlanChanged(DomainError):
 
 
 @write_lock.named_transaction("一括異動")
-def move_staff(lines: Sequence[Line], *, on: date, actor: Actor, reason: str, seen: str = "") -> OrganizationChange:
+def move_staff(lines: Sequence[Line], *, on: date, actor: Actor, reason: str, seen: str) -> OrganizationChange:
     """一括異動: all of the table or nothing. `seen` is the digest of the plan that was previewed.
 
     Raises ValidationError with the plan's faults, PlanChanged, ReasonRequired, NotPermitted.
@@ -40,7 +40,7 @@ def move_staff(lines: Sequence[Line], *, on: date, actor: Actor, reason: str, se
     plan = Plan(lines, on, actor=actor)
     if plan.faults or not plan.details:
         raise ValidationError([*plan.faults] or [NOTHING_MOVES])
-    if seen and seen != plan.digest:
+    if seen != plan.digest:
         raise PlanChanged
     return save_plan(plan, Write(actor, "move_staff", reason))
 

@@ -28,7 +28,6 @@ from notices.services import tell
 from organization import rules
 from organization.models import Assignment, Department, OrganizationChange, User
 from organization.moves.plans import Line
-from organization.moves.services import move_staff
 from organization.reorganizing import NewDepartment, reorganize
 from organization.saved_lists import save_list
 from organization.services import add_department
@@ -93,6 +92,7 @@ from tests.e2e.page import Page
 from tests.exchange.conftest import table as register_file
 from tests.file_register.factories import awaiting_file, counted, file_draft, published, registered_file, submitted_file
 from tests.organization.factories import DepartmentFactory
+from tests.organization.moving import preview_and_move
 from tests.records.factories import migrated
 from tests.registry.factories import abolished_activity, awaiting_activity, registered_activity
 
@@ -368,7 +368,7 @@ def coming_changes(beside, user):
             actor=SYSTEM, kind="section", name="見本課", parent=beside.parent, valid_from=date(2098, 4, 1)
         )
         (new,) = reorganize([old], [NewDepartment("見本第二課", beside.parent)], **entered)
-        move_staff([Line(user, new, "head", keeps=True)], **entered)
+        preview_and_move([Line(user, new, "head", keeps=True)], **entered)
     return OrganizationChange.objects.pending(date(2098, 4, 1))
 
 

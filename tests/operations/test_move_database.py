@@ -11,7 +11,7 @@ import psycopg
 import pytest
 from django.conf import settings
 
-from operations.database_move import MARKER
+from common.newer import UNFINISHED_MOVE
 from tests import migrated
 from tests.elsewhere import DATABASE, another_machine, manage
 from tests.upgrade.test_upgrade import HERE
@@ -51,7 +51,7 @@ def moving(source, url):
 
 def is_marked(url):
     with psycopg.connect(url) as target:
-        return target.execute("SELECT to_regclass(%s)", [MARKER]).fetchone() != (None,)
+        return target.execute("SELECT to_regclass(%s)", [UNFINISHED_MOVE]).fetchone() != (None,)
 
 
 def leave_all_tables(url):
@@ -60,7 +60,7 @@ def leave_all_tables(url):
         server.execute(f"DROP DATABASE {DATABASE} WITH (FORCE)")
         server.execute(f"CREATE DATABASE {DATABASE} TEMPLATE {migrated.template()}")
     with psycopg.connect(url) as target:
-        target.execute(f"CREATE TABLE {MARKER} ()")
+        target.execute(f"CREATE TABLE {UNFINISHED_MOVE} ()")
 
 
 @pytest.mark.sweep

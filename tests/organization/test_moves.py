@@ -22,6 +22,7 @@ from registry.models import ActivityVersion
 from registry.services import abolish_activity, register_activity
 from registry.transfers.services import transfer_activity, undo_activity_transfer
 from tests.organization.factories import AssignmentFactory, DepartmentFactory, UserFactory, person
+from tests.organization.moving import preview_and_move
 from tests.registry.factories import registered_activity, submitted_change_of
 from tests.writes import refused, rolled_back, trail_breaks
 
@@ -66,14 +67,14 @@ def test_roles_end_and_begin_on_the_day_and_are_back_after_a_cancellation(w):
     before = everything()
     lines = [Line(w.a, w.care, successor=w.b), Line(w.b, w.tax), Line(w.head), Line(w.chief, w.tax, keeps=True)]
     for _ in range(2):  # the same can be entered again
-        change = move_staff(lines, on=ON, **BY)
+        change = preview_and_move(lines, on=ON, **BY)
         assert [held(user) for user in (w.a, w.head)] == [[("介護課", "clerk")], []]
         assert held(w.b, LATER) == [("税務課", "clerk")]
         assert held(w.chief) == [("介護課", "head"), ("税務課", "head")]
         assert held(w.a, ON - timedelta(days=1)) == [("税務課", "clerk")]
         assert str(HandOver.objects.get()) == "a → b"
         with refused(ValidationError, "変わる担当はありません"):
-            move_staff(lines, on=ON, **BY)
+            preview_and_move(lines, on=ON, **BY)
         assert cancel_change(change, **BY) == []
         assert everything() == before
     with refused(NotCancellable, "既に取り消されています"):
@@ -106,9 +107,9 @@ def test_a_job_title_keeps_an_offices_role_at_home_and_never_takes_it_along(w):
 
 
 def test_a_successor_is_not_replaced_while_the_first_would_keep_the_role(w):
-    move_staff([Line(w.head, w.care, successor=w.a)], on=ON, **BY)
+    preview_and_move([Line(w.head, w.care, successor=w.a)], on=ON, **BY)
     with refused(ValidationError, "後任が登録済み"):
-        move_staff([Line(w.head, w.care, successor=w.b)], on=ON, **BY)
+        preview_and_move([Line(w.head, w.care, successor=w.b)], on=ON, **BY)
 
 
 def test_what_is_refused_writes_nothing(w):
@@ -121,17 +122,19 @@ def test_what_is_refused_writes_nothing(w):
         ([Line(admin, w.tax, Role.OFFICE)], "他の管理者"),
     ]:
         with refused(ValidationError, words):
-            move_staff(lines, on=ON, actor=admin, reason="人事異動")
+            preview_and_move(lines, on=ON, actor=admin, reason="人事異動")
     lines = [Line(w.a, w.care, successor=w.b)]
     with refused(PlanChanged):
         move_staff(lines, on=ON, seen=Plan([Line(w.a)], ON, actor=SYSTEM).digest, **BY)
+    with refused(PlanChanged):
+        move_staff(lines, on=ON, seen="", **BY)
     with refused(ReasonRequired):
-        move_staff(lines, on=ON, actor=SYSTEM, reason=" ")
+        preview_and_move(lines, on=ON, actor=SYSTEM, reason=" ")
     with refused(NotPermitted):
-        move_staff(lines, on=ON, actor=w.head, reason="人事異動")
+        preview_and_move(lines, on=ON, actor=w.head, reason="人事異動")
     with trail_breaks():
-        move_staff(lines, on=ON, **BY)
-    change = move_staff(lines, on=TODAY, **BY)
+        preview_and_move(lines, on=ON, **BY)
+    change = preview_and_move(lines, on=TODAY, **BY)
     with refused(NotCancellable, "効力が生じている"):
         cancel_change(change, **BY)
 
@@ -142,7 +145,7 @@ def test_a_move_voids_what_a_reorganisation_carries_over_and_follows_a_later_one
     reorganized = everything()
     for on in (SOON, ON):
         with rolled_back(on):
-            move_staff([Line(w.a, w.care), Line(w.b, w.tax if on < ON else new)], on=on, **BY)
+            preview_and_move([Line(w.a, w.care), Line(w.b, w.tax if on < ON else new)], on=on, **BY)
             hand_over(w.head, on=on, successor=w.chief, **BY)
             assert [held(user, LATER) for user in (w.a, w.b, w.head)] == [
                 [("介護課", "clerk")],
@@ -238,12 +241,12 @@ def test_a_follower_previews_saves_and_undoes(w, monkeypatch):
     )
     monkeypatch.setattr(followers, "_FOLLOWERS", {})
     followers.register(follower)
-    change = move_staff([Line(None, w.care, number="900", name="見本")], on=ON, **BY)
+    change = preview_and_move([Line(None, w.care, number="900", name="見本")], on=ON, **BY)
     assert (roster, change.details) == ({}, "名簿：見本を削除")
     cancel_change(change, **BY)
     assert roster == {"900": w.tax.pk}
 
 
 def test_the_name_of_the_action_is_a_reason_when_it_is_typed(w):
-    move_staff([Line(w.a, w.care)], on=ON, actor=person(Role.ADMIN), reason="一括異動")
+    preview_and_move([Line(w.a, w.care)], on=ON, actor=person(Role.ADMIN), reason="一括異動")
     assert held(w.a) == [("介護課", "clerk")]

@@ -10,12 +10,12 @@ from organization import access_changes
 from organization.models import Assignment, OrganizationChange, Role
 from organization.moves.cancellations import cancel_change
 from organization.moves.plans import Line
-from organization.moves.services import move_staff
 from organization.reorganizing import NewDepartment, reorganize
 from organization.staffing import hand_over
 from printing.parts import PRINTED
 from signin.approvals import reject_access_change
 from tests.exchange.conftest import table
+from tests.organization.moving import preview_and_move
 from tests.registry.factories import registered_activity
 from tests.reverses.pairs import REASON, Pair, start
 from tests.reverses.remains import withdrawn_version
@@ -81,7 +81,7 @@ PAIRS = [
     Pair(
         "move_staff",
         activity,
-        lambda w: move_staff([Line(w.clerk, w.other_department)], on=ON, reason="人事異動", actor=w.admin),
+        lambda w: preview_and_move([Line(w.clerk, w.other_department)], on=ON, reason="人事異動", actor=w.admin),
         cancel_last,
         stays=cancelled_change(),
         stays_again=entered_again(),

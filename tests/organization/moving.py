@@ -1,0 +1,8 @@
+"""A table of moves, entered as its page does."""
+
+from organization.moves.plans import Plan
+from organization.moves.services import move_staff
+
+
+def preview_and_move(lines, *, on, actor, reason):
+    return move_staff(lines, on=on, actor=actor, reason=reason, seen=Plan(lines, on, actor=actor).digest)

@@ -74,9 +74,10 @@ def test_no_form_takes_the_only_administrator_away(client, only):
 @pytest.mark.both_engines
 def test_the_refusal_names_the_first_day_that_nobody_covers(only):
     administrator(valid_to=day(30))
-    only.is_active = False
+    edited = User.objects.get(pk=only.pk)
+    edited.is_active = False
     with pytest.raises(LastAdministrator, match=f"{format_date(day(30))}から"):
-        accounts.save_user(only, password="", actor=only, reason="退職")
+        accounts.save_user(edited, password="", actor=only, reason="退職")
     assert User.objects.get(pk=only.pk).is_active
 
 

@@ -103,7 +103,7 @@ def test_ones_own_role_waits_for_the_second_administrator(admin, second, auditor
 
     assert Assignment.objects.get(user=admin, role="office").valid_from == date(2020, 4, 1)
     assert f"{admin.name}の申請を承認" in auditor.notices.get().text
-    assert decide(second).status_code == 403
+    assert decide(second).status_code == 409
 
 
 def test_a_rejected_request_changes_nothing(admin, second, department):

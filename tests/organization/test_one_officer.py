@@ -9,7 +9,7 @@ from lxml import html
 
 from common.wareki import format_date
 from dispatches.models import Mode, approval_mode
-from file_register.services import register_personal_file
+from file_register.services import register_personal_file, submit_personal_file
 from history.writing import SYSTEM
 from organization import rules
 from organization.models import Role, User
@@ -19,7 +19,7 @@ from records.proposals.services.errors import ImplausibleDate
 from records.proposals.services.settling import accept_proposal, decide_proposal
 from records.proposals.services.steps import submit_proposal
 from records.states import Route
-from registry.services import register_activity
+from registry.services import register_activity, submit_activity
 from safeguards.services import self_checks
 from tests.dispatches.desk import choose
 from tests.file_register.factories import file_draft
@@ -33,6 +33,7 @@ from tests.seeds import seed_layouts
 from tests.writes import refused, rolled_back
 
 pytestmark = pytest.mark.django_db
+SUBMIT = {"activity": submit_activity, "personal_file": submit_personal_file}
 
 
 @pytest.fixture
@@ -94,14 +95,14 @@ def test_a_self_check_names_the_approver_on_paper(client, officer):
 
 
 @pytest.mark.parametrize(("draft", "name"), [(activity_draft, "activity"), (file_draft, "personal_file")])
-def test_their_own_draft_goes_straight_to_its_registration_with_a_decision_on_paper(client, officer, draft, name):
+def test_their_own_filing_is_registered_only_with_a_decision_on_paper(client, officer, draft, name):
     seed_layouts(SYSTEM)
     version = draft(section("住民課"))
     submit, register = (reverse(f"{step}_{name}", args=[version.pk]) for step in ("submit", "register"))
     page = client.get(reverse(f"create_{name}"))
     assert page.context["form"].fields["department"].empty_label == "選択してください"
     assert "へ提出" not in client.get(submit).text
-    assert client.post(submit).headers["Location"] == register  # the released POST; the page does it all
+    version = SUBMIT[name](version, actor=officer)
     typed = typed_into(client, register) | {"on": timezone.localdate()}
     assert "決裁の記録" in client.post(register, typed).text
     service = {"activity": register_activity, "personal_file": register_personal_file}[name]
@@ -118,7 +119,8 @@ def test_their_own_draft_goes_straight_to_its_registration_with_a_decision_on_pa
 def test_a_day_before_the_typing_is_taken_and_marked_and_one_long_past_is_asked_about(client, officer, draft, name):
     seed_layouts(SYSTEM)
     version, today = draft(section("住民課")), timezone.localdate()
-    url = client.post(reverse(f"submit_{name}", args=[version.pk])).headers["Location"]
+    SUBMIT[name](version, actor=officer)
+    url = reverse(f"register_{name}", args=[version.pk])
     typed = typed_into(client, url) | {"on": today, "paper_approver": "総務課長"}
     box, long_ago = '<input type="checkbox" name="is_day_confirmed"', {"paper_approved_on": "平成2年4月1日"}
     assert [box in client.post(url, typed | day).text for day in (on_paper(days=1), long_ago)] == [False, True]

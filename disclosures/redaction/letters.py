@@ -18,7 +18,7 @@ from files.blackout.characters import folded
 
 Paged = Callable[[Document | None, str, Ground | None], str]
 # The sections in which the office describes the records.
-_QUOTING = ("documents", "withheld", "reason", "purpose", "remarks", "absent_part", "absent_reason")
+_QUOTING = ("documents", "part", "withheld", "reason", "purpose", "remarks", "absent_part", "absent_reason")
 _TO_AUTHORITIES = (LetterKind.CONSULTATION, LetterKind.CONSULTATION_DROPPED, LetterKind.TRANSFER)
 _SHORTEST_RANGE = 3
 
@@ -86,7 +86,7 @@ def why_unsendable(letter: Letter) -> str:
 
 
 def _quoted(letter: Letter, words: Mapping[str, Any]) -> Iterator[tuple[Mapping[str, str], list[str]]]:
-    """Papers other than a decision's notice also quote their readers, so only the titles count there."""
+    """Outside the office's description of the records, a day or a place may be the law's or the reader's own."""
     if letter.kind in _TO_AUTHORITIES or not has_originals(letter.case):
         return
     hidden = hidden_in(letter.case)
@@ -94,11 +94,18 @@ def _quoted(letter: Letter, words: Mapping[str, Any]) -> Iterator[tuple[Mapping[
         if letter.kind == LetterKind.DECISION and section["key"] in _QUOTING:
             found = hidden.in_text(section["text"])
         else:
-            found = hidden.in_titles(section["text"])
-        if letter.is_to_third_party:
-            found = [word for word in found if folded(word) not in folded(words["to_name"])]
+            found = hidden.names_and_titles_in(section["text"])
+        found = [word for word in found if folded(word) not in folded(_known_to_reader(letter, words))]
         if found:
             yield section, found
+
+
+def _known_to_reader(letter: Letter, words: Mapping[str, Any]) -> str:
+    """Return their own name, and what they have written in their appeal."""
+    known: str = words["to_name"]
+    if letter.appeal and letter.appeal.is_by_third_party == letter.is_to_third_party:
+        known += letter.appeal.opened("claim") + letter.appeal.opened("grounds")
+    return known
 
 
 def cautions(letter: Letter, words: Mapping[str, Any]) -> Iterator[str]:

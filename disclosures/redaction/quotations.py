@@ -36,9 +36,16 @@ class HiddenWords:
         for _, kana in self.hidden:
             if len(kana) > _SHORT_READING and comparable(folded(kana)) in comparable(plain):
                 found.add(kana)
-        return sorted({*self._unknown_to_requester(found), *self.in_titles(text)})
+        return sorted({*self._unknown_to_requester(found), *self._in_titles(text)})
 
-    def in_titles(self, text: str) -> list[str]:
+    def names_and_titles_in(self, text: str) -> list[str]:
+        """Return only people's names, and the words in a document's title."""
+        if not self.hidden:
+            return []
+        names = set(names_in(self.case, text)).intersection(self.in_text(text))
+        return sorted(names.union(self._in_titles(text)))
+
+    def _in_titles(self, text: str) -> list[str]:
         """Return those in the documents' titles that `text` repeats."""
         return sorted({word for title, words in self._by_title.items() if title in folded(text) for word in words})
 

@@ -358,9 +358,9 @@ def test_the_preview_shows_the_sent_letter_that_was_asked_for(desk):
     case = on_the_way(LetterKind.EXTENSION, TODAY - timedelta(days=22))
     press(desk.clerk, case, **SUBMIT)
     press(desk.head, case)
-    url, letter = press(desk.clerk, case)["Location"], case.letters.issued().get()
-    if not letter.sent_on:
-        record_sending(dispatch_of(letter), sent_on=TODAY, way="letter", on=TODAY, actor=SYSTEM)
+    url = desk.clerk.post(*desk_form(desk.clerk.get(case.get_absolute_url())))["Location"]
+    letter = case.letters.issued().get()
+    record_sending(dispatch_of(letter), sent_on=TODAY, way="letter", on=TODAY, actor=SYSTEM)
     assert desk.clerk.get(url).context.get("letter") == letter
 
 

@@ -63,7 +63,8 @@ def refusal(office, letter, paper_day):
     """What the page of the letter answers when it is to go out with that day."""
     letter = edited(letter, paper_day=paper_day)
     url = reverse("issue_letter", args=[letter.case_id, letter.pk])
-    answer = office.post(url, {"lock": letter.lock, "is_harmless": "on", "harmless": "題名の一部であるため。"})
+    left = {"issuing": "left", "sent_on": paper_day, "means": "letter"}
+    answer = office.post(url, left | {"lock": letter.lock, "is_harmless": "on", "harmless": "題名の一部であるため。"})
     letter.refresh_from_db()
     assert (answer.status_code, letter.status) == (422, LetterStatus.DRAFT)
     return answer.content.decode()
@@ -161,7 +162,7 @@ def test_a_complaint_that_is_ruled_upon_is_put_to_nobody(office, case):
 def test_an_extension_that_was_taken_back_is_not_told(office, case):
     on_the_way(LetterKind.EXTENSION, case=case)
     letter = drafted(case, LetterKind.EXTENSION)
-    office.post(reverse("take_back_extension", args=[case.pk]), {"reason": "誤り"})
+    office.post(reverse("take_back_extension", args=[case.pk]), {"reason": "誤り", "is_false_entry": "on"})
     assert case.letters.get(pk=letter.pk).status == LetterStatus.DROPPED
 
 

@@ -145,7 +145,7 @@ def test_the_same_person_again_is_one_requester_and_a_look(office):
     form = shown.context["form"]
     assert PERSON["name"] in text_of(shown)
     assert first.looks.at_names().get().purpose == "同じ請求者の別の請求の受付"
-    sent = typed(office, token=str(form["token"].value()))
+    sent = typed(office, token=str(form["token"].value()), visit="other")
     assert office.post(url, sent).status_code == 303
     assert DisclosureRequest.objects.exclude(pk=first.pk).get().requester == first.requester
 

@@ -32,9 +32,12 @@ class RepeatRequestForm(ReceiveRequestForm):
         same = f"{self.earlier.number}と同じ（{self.earlier.get_intake_display()}、{papers}）"
         choices = [(_SAME, same), (_OTHER, "異なる")]
         self.fields["visit"] = forms.ChoiceField(
-            label="受付の方法と確認した書類", required=False, choices=choices, widget=AskingRadios
+            label="受付の方法と確認した書類",
+            choices=choices,
+            widget=AskingRadios,
+            error_messages={"required": "前の請求と同じかどうかを選択してください。"},
         )
-        self.needed = self.needed | {"visit", "intake"}
+        self.needed = self.needed | {"intake"}
         self.reveal("visit", "visit", [_OTHER])
         self.order_fields(["visit"])
         self.fields["received_on"].initial = self.earlier.received_on
@@ -44,8 +47,6 @@ class RepeatRequestForm(ReceiveRequestForm):
         given = super().clean()
         if given.get("visit") == _SAME:
             self._take_visit(given)
-        elif given.get("intake") == "":
-            self.add_error("visit", "前の請求と同じかどうかを選択してください。")
         return given
 
     def _take_visit(self, given: dict[str, Any]) -> None:

@@ -23,6 +23,7 @@ from disclosures.execution.prices import handed_quantity
 from disclosures.execution.recipients import corrected_on
 from disclosures.execution.services.third_parties import concerns, is_told
 from disclosures.models import ENDINGS, DisclosureRequest, Outcome, OutcomeKind, ThirdParty
+from disclosures.redaction.handover import why_unchecked
 from disclosures.requesters.views.reading import ShownDocument, documents_shown, opened
 from organization import rules
 
@@ -54,6 +55,10 @@ class ShownOutcome:
     def is_shown(self) -> bool:
         """Whether an execution follows."""
         return self.in_force.discloses and self.row.notified_on is not None and self.row.case.lapsed_on is None
+
+    @property
+    def awaits_copy(self) -> bool:
+        return bool(why_unchecked(self.row))
 
     @property
     def may_be_revised(self) -> bool:

@@ -96,8 +96,9 @@ def test_the_officer_confirms_each_title_beside_the_names_of_its_original(built)
 
     entitled(built.document, TELLING)
     letter = redraft_letter(case.letters.get(), actor=SYSTEM)
-    with refused(DomainError, match=UNCHECKED):
+    with refused(DomainError, match="決定の前提"):
         submit_paper(letter.PAPER_KIND, letter, on=TODAY, actor=built.maker)
+    assert len(title_boxes(office.get(case.get_absolute_url()))) == 1
 
 
 def test_every_decision_that_prints_a_title_beside_something_withheld_asks(built):
@@ -152,14 +153,19 @@ def test_the_approver_is_told_of_a_name_in_the_title_that_nobody_has_decided_on(
     assert f"墨塗りの候補（{NAME}）" in "".join(warnings_of(letter, words_of(letter)))
 
 
-def test_a_paper_of_an_appeal_does_not_repeat_such_a_title_to_the_requester(built):
+def test_only_the_review_board_reads_a_hidden_name_in_the_papers_of_an_appeal(built):
+    def is_stopped(letter):
+        return "墨塗りした語句" in str(gaps_of(letter, words_of(letter)))
+
     outcome = notified(entitled(built.document, TELLING), kind="partial")
     file_appeal(outcome, filed_on=ON, claim="開示を求める。", on=ON, actor=SYSTEM)
     finished(built.document, built.maker)
-    for kind, is_stopped in ((LetterKind.DEFENCE, True), (LetterKind.CONSULTATION, False)):
-        letter = letters.drafted(fresh(built.document).case, kind, paper_day=ON)
-        assert TELLING in str(words_of(letter)["sections"])
-        assert ("墨塗りした語句" in str(gaps_of(letter, words_of(letter)))) == is_stopped
+    case = fresh(built.document).case
+    assert not is_stopped(letters.drafted(case, LetterKind.CONSULTATION, ON))
+    defence = letters.drafted(case, LetterKind.DEFENCE, ON)
+    assert not is_stopped(defence)
+    for text in (f"{NAME}の発言である。", f"「{TELLING}」の記載である。"):
+        assert is_stopped(letters.edited(defence, reason=text))
 
 
 def paid_for_posting(built, amount):

@@ -170,7 +170,7 @@ def talk(rows):
     remarks = list(filing.comments.order_by("pk").values_list("text", "reply"))
     client, _ = signed_in(DEPARTMENT[0])
     route = "view_proposal" if filing._meta.label == "records.Proposal" else "submit_activity"
-    page = client.get(reverse(route, args=[filing.pk]), follow=True)
+    page = opened(client, reverse(route, args=[filing.pk]))
     return [filing.status, *remarks, remarks[0][0] in page.text]
 
 
@@ -181,10 +181,21 @@ def reason_of_return(rows):
     return [proposal.status, COMMENT in reason, ANSWERED_COMMENT in reason]
 
 
+def opened(client, url):
+    """Django's own `follow` cannot follow the project's 303, which has only the header."""
+    response = client.get(url)
+    while "Location" in response:
+        url = urljoin(url, response["Location"])
+        response = client.get(url)
+    return response
+
+
 def unsaved_texts(url):
     """Return which of the unsaved texts the page shows to the clerk who typed them, and which to the head."""
-    pages = [signed_in(username)[0].get(url, follow=True).text for username in DEPARTMENT]
-    return [[text for text in (UNSAVED, RETYPED) if text in page] for page in pages]
+    pages = [opened(signed_in(username)[0], url) for username in DEPARTMENT]
+    if (statuses := [page.status_code for page in pages]) != [200, 200]:
+        raise Stranded(f"{url} gives {statuses}")
+    return [[text for text in (UNSAVED, RETYPED) if text in page.text] for page in pages]
 
 
 def unsaved_on_record(rows):
@@ -474,7 +485,7 @@ def look_at(name, key, version):
     expected = STORED_OTHERWISE.get((version, name), expected)
     rows = apps.get_model(model).objects.filter(pk=key)
     client, user = signed_in(ADMINISTRATOR if read is imported_user else OFFICE[0])
-    found = (client.get(page_of(rows.get(), user), follow=True).status_code, read(rows))
+    found = (opened(client, page_of(rows.get(), user)).status_code, read(rows))
     if found != (200, expected):
         raise Stranded(f"{found} in place of {(200, expected)}")
     if read is in_force:

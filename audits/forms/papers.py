@@ -8,7 +8,6 @@ from django.utils import timezone
 from audits.models import Audit, AuditPaper
 from common import fiscal_year
 from common.validators import long_text
-from common.wareki import format_date
 from printing.prose.cleaning import clean
 from web.forms import CaseForm, LockedForm, day_box, text_box, token_field
 
@@ -47,11 +46,10 @@ class EditPaperForm(LockedForm):
 class IssuePaperForm(CaseForm):
     """監査の資料の発出."""
 
-    issued_on = day_box("発出日")
     allow_missing = forms.BooleanField(label="外字・未対応文字を〓で印刷する", required=False)
     lock = forms.IntegerField(widget=forms.HiddenInput)
 
     @staticmethod
     def of(paper: AuditPaper) -> dict[str, Any]:
         """What the fields hold when the page opens."""
-        return {"issued_on": format_date(timezone.localdate()), "lock": paper.lock}
+        return {"lock": paper.lock}

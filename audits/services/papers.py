@@ -11,7 +11,7 @@ from audits.keeping import PAPER
 from audits.models import Audit, AuditItem, AuditPaper, PaperStatus
 from audits.sheets import CODE
 from common import fiscal_year as years
-from common.wareki import BLANK, format_date
+from common.wareki import format_date
 from dispatches.services import approvals, issues
 from dispatches.services.issues import NO_PARTICULARS, Particulars
 from files import services as files
@@ -21,7 +21,7 @@ from history.facts import Fact, Snapshot
 from history.once import once, sent_before
 from history.writing import Actor, SystemActor
 from incidents.statements.changes import day_at_issue
-from incidents.statements.checks import Unfilled, WrongIssueDay, WrongPaperDay
+from incidents.statements.checks import Unfilled, WrongPaperDay
 from incidents.statements.merging import merged
 from incidents.statements.services import inherit_facts
 from incidents.statements.staff_names import require_no_staff_names
@@ -113,7 +113,6 @@ def edit_audit_paper(
 def issue_audit_paper(
     paper: AuditPaper,
     *,
-    issued_on: date,
     lock: int,
     on: date,
     actor: Actor,
@@ -122,18 +121,14 @@ def issue_audit_paper(
 ) -> AuditPaper:
     """監査の資料の発出: the sheet as it stands is kept as PDF and never changes again; `on` is today.
 
-    Raises NoLongerDraft, StaleEdit, WrongIssueDay, WrongPaperDay, Unfilled, NamesStaff, NotApproved, MissingGlyphs.
+    Raises NoLongerDraft, StaleEdit, WrongPaperDay, Unfilled, NamesStaff, NotApproved, MissingGlyphs.
     """
     row = _locked(paper, actor, "issue_audit_paper")
     row.check_lock(lock)
-    if issued_on > on:
-        raise WrongIssueDay(BLANK, on)
-    if row.paper_day > issued_on:
-        raise WrongPaperDay(f"発出した日（{format_date(issued_on)}）まで")
+    if row.paper_day > on:
+        raise WrongPaperDay(f"発出した日（{format_date(on)}）まで")
     _require_fit(row)
-    with issues.issue(
-        row.PAPER_KIND, row, issued_on=issued_on, on=on, actor=actor, particulars=particulars
-    ) as dispatch:
+    with issues.issue(row.PAPER_KIND, row, on=on, actor=actor, particulars=particulars) as dispatch:
         row.status, row.issued_on = PaperStatus.ISSUED, dispatch.issued_on
         row.anchor = Anchor.now(timezone.now()).printed
         pdf = output.print_rows(sheets.get(CODE), [row], today=on, allow_missing=allow_missing)

@@ -99,7 +99,8 @@ def _send_decision(case: DisclosureRequest, day: date) -> None:
     draft = letters.edit_letter(
         draft, number=_NUMBER, paper_day=day, head=head, texts=texts, lock=draft.lock, actor=SYSTEM
     )
-    letters.issue_letter(draft, lock=draft.lock, on=day, actor=SYSTEM)
+    posted = Particulars(sent_on=day, way=Way.LETTER)
+    letters.issue_letter(draft, lock=draft.lock, particulars=posted, on=day, actor=SYSTEM)
 
 
 def _filled(text: str) -> str:

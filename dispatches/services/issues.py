@@ -26,16 +26,14 @@ from organization import rules
 
 @dataclass(frozen=True)
 class Particulars:
-    """What an issue notes beside the paper. Without any, the paper counts as sent on its day of issue."""
+    """What is typed on the page of issue. Without `sent_on`, the paper is dated today and nothing is sent."""
 
-    sends_later: bool = False
-    sent_on: date | None = None
+    sent_on: date | None = None  # of a paper that has already left, which gets that date
     way: str = ""
     approved_on: date | None = None
     approver: str = ""
     tracking_number: str = ""
     is_day_confirmed: bool = False  # the answer to the question about an `approved_on` that is long past
-    paper_day: date | None = None  # the date that the paper gets: today, or the day on which it has already left
 
 
 NO_PARTICULARS = Particulars()
@@ -46,10 +44,9 @@ _WHY_NOT: dict[str, str] = {
 }
 
 
-def require_draft(row: Any, refusal: type[NoLongerDraft] = NoLongerDraft) -> None:
-    """Raises `refusal`."""
+def require_draft(row: Any) -> None:
     if row.status != PaperStatus.DRAFT:
-        raise refusal(row)
+        raise NoLongerDraft(row)
 
 
 @contextmanager
@@ -57,7 +54,6 @@ def issue(
     kind: str,
     row: Any,
     *,
-    issued_on: date,
     on: date,
     actor: Actor,
     particulars: Particulars = NO_PARTICULARS,
@@ -76,20 +72,18 @@ def issue(
     require_unchanged(standing.changes)
     if dispatch.replaces_id is not None:
         approvals.require_citation(dispatch, paper_kind.page(row, standing.options))
-    if particulars.paper_day:
-        issued_on = particulars.paper_day
-        _require_possible_day(standing, issued_on, on)
+    issued_on = particulars.sent_on or on
+    _require_possible_day(standing, issued_on, on)
     dispatch.issued_on = issued_on  # a recorded approval is compared with it
     _settle_approval(standing, particulars, on, actor)
-    if paper_kind.is_dated_at_issue and (day := _new_day(standing, particulars, on)):
-        paper_kind.set_day(row, day)
-        issued_on = day
-    dispatch.status, dispatch.issued_on, dispatch.options = Status.ISSUED, issued_on, dict(standing.options)
+    if paper_kind.is_dated_at_issue and issued_on != row.paper_day:  # after the approval's check, so it holds
+        paper_kind.set_day(row, issued_on)
+    dispatch.status = Status.ISSUED
+    dispatch.options = dict(standing.options)
     dispatch.tracking_number = particulars.tracking_number
-    if not particulars.sends_later:
-        mark_sent(dispatch, particulars.sent_on or issued_on, particulars.way, on)
-        if particulars.sent_on or particulars.way or particulars.approved_on:
-            approvals.require_sent_after_approval(dispatch, row, "sent_on")
+    if particulars.sent_on or not paper_kind.ways:  # a publication is out once it is issued
+        mark_sent(dispatch, issued_on, particulars.way, on)
+        approvals.require_sent_after_approval(dispatch, row, "sent_on" if paper_kind.ways else "issued_on")
     yield dispatch
     if not (paper_kind.ways or dispatch.pk or dispatch.approval):
         return
@@ -121,30 +115,6 @@ def _require_possible_day(standing: Standing, day: date, on: date) -> None:
     if day < first:
         words = f"この書類は、{format_date(first)}より前には送付できません。送付した日を確認してください。"
         raise ValidationError({"sent_on": words})
-
-
-def _new_day(standing: Standing, given: Particulars, on: date) -> date | None:
-    """Return the date that replaces the draft's. The approval was checked before, so it needs no second one."""
-    if given.paper_day is None:
-        return _day_at_issue(standing, given, on)
-    return None if given.paper_day == standing.row.paper_day else given.paper_day
-
-
-def _day_at_issue(standing: Standing, given: Particulars, on: date) -> date | None:
-    """The date of a paper that a program issues.
-
-    A paper approved elsewhere may have left already, and a program names no sending: theirs stays, unless it is
-    before the approval.
-    """
-    dispatch, drafted = standing.dispatch, standing.kind.describe(standing.row, standing.options).day
-    if dispatch.approved_on is None:
-        return None
-    if dispatch.approval == Approval.RECORDED and not (given.sent_on or given.sends_later):
-        return None  # it is said to have left as dated, and refused if that is before the approval
-    if drafted >= dispatch.approved_on and (dispatch.approval != Approval.APPROVED or given == NO_PARTICULARS):
-        return None
-    day = on if given.sends_later else min(given.sent_on or on, on)
-    return day if day > drafted else None
 
 
 def _settle_approval(standing: Standing, given: Particulars, on: date, actor: Actor) -> None:

@@ -1,7 +1,6 @@
 """What the papers' own pages of issue and editors mix in."""
 
 from collections.abc import Mapping
-from dataclasses import replace
 from datetime import date
 from typing import Any
 from urllib.parse import urlencode
@@ -183,11 +182,6 @@ class IssueMixin(ServiceFormView):
             return False
         form.cleaned_data.pop(ISSUING, None)
         self.particulars = take_particulars(form.cleaned_data)
-        if self.has_left:
-            self.particulars = replace(self.particulars, paper_day=self.particulars.sent_on)
-        elif self.prints:
-            day = None if "issued_on" in form.fields else self.today
-            self.particulars = replace(self.particulars, sends_later=bool(self.standing.kind.ways), paper_day=day)
         if self.printed_fields:
             self.typed_options = self._printed(form.cleaned_data)
             del self.standing
@@ -218,7 +212,7 @@ class IssueMixin(ServiceFormView):
         return return_url(self.request) or self.get_back_url()
 
     def get_success_message(self, result: Any) -> str:
-        if self.particulars.way and not self.particulars.sends_later:
+        if self.particulars.sent_on:
             return "発出し、送付を登録しました。"
         return super().get_success_message(result)
 

@@ -32,6 +32,8 @@ from disclosures.models import (
     RequestStatus,
 )
 from disclosures.requesters.services.people import Proof
+from dispatches.models import Way
+from dispatches.services.issues import Particulars
 from history.writing import SYSTEM
 from home.demo.originals import attach_record
 from home.demo.scenario import Scenario, letter, token
@@ -119,7 +121,8 @@ def _send_correction(case: DisclosureRequest, day: date) -> Story:
     draft = letters.edit_letter(
         draft, number="見本第1号", paper_day=day, head=head, texts=texts, lock=draft.lock, actor=officer
     )
-    letters.issue_letter(draft, lock=draft.lock, on=day, actor=officer)
+    posted = Particulars(sent_on=day, way=Way.LETTER)
+    letters.issue_letter(draft, lock=draft.lock, particulars=posted, on=day, actor=officer)
 
 
 def _receive(item: Mapping[str, Any], name: str, day: date) -> DisclosureRequest:

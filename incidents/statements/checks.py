@@ -92,14 +92,6 @@ class PartsMissing(DomainError):
         super().__init__(f"つぎの項目がないため、発出できません：{'、'.join(labels)}。「編集」で入力してください。")
 
 
-class WrongIssueDay(DomainError):
-    """発出日の誤り: before the case was known, or still to come."""
-
-    def __init__(self, known: PartialDate, on: date) -> None:
-        first = f"発覚日（{known.text}）から" if known else ""
-        super().__init__(f"発出日は、{first}本日（{format_date(on)}）までの日にしてください。")
-
-
 class WrongPaperDay(DomainError):
     """書類の日付の誤り: before the case was known, or after the sheet went out."""
 

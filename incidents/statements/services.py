@@ -317,11 +317,8 @@ def issue_statement(
         row.coverage = addressed_by(row, persons, reach)
     drafted_day = row.paper_day
     issued_on = particulars.sent_on or on
-    particulars = replace(particulars, paper_day=issued_on, sends_later=not particulars.sent_on)
     departure = departure_options(row, particulars)
-    with issues.issue(
-        row.PAPER_KIND, row, issued_on=issued_on, on=on, actor=actor, particulars=particulars
-    ) as dispatch:
+    with issues.issue(row.PAPER_KIND, row, on=on, actor=actor, particulars=particulars) as dispatch:
         dispatch.options = {"records_telling": records_telling, "persons": persons, **departure}
         if publishes:  # its sending then records the day of publication too
             dispatch.options["publishes"] = True

@@ -1,6 +1,7 @@
 """運用状況の編集と発行: the words of a year, and the day from which the report stays as it is."""
 
 from collections.abc import Mapping, Sequence
+from dataclasses import replace
 from datetime import date
 
 from django.core.exceptions import ValidationError
@@ -116,9 +117,8 @@ def issue_annual_report(
     _require_ready(facts, checks.checks(facts, told), report.remark)
     layouts = sheets.wording_of(report)
     anchor = Anchor.now(timezone.now()).printed
-    given = {"particulars": particulars, "options": {"remark": report.remark}}
-    with issues.issue(PAPER_KIND, report, issued_on=issued_on, on=on, actor=actor, **given) as dispatch:
-        approvals.require_sent_after_approval(dispatch, report, "issued_on")
+    given = {"particulars": replace(particulars, sent_on=issued_on), "options": {"remark": report.remark}}
+    with issues.issue(PAPER_KIND, report, on=on, actor=actor, **given):
         report.printed = {"sheet": told, "data": data_of(facts), "layouts": layouts, "anchor": anchor}
         report.printed["explains_anchor"] = bool(anchor)  # a report of an earlier release prints as it was issued
         report.status, report.issued_on = ReportStatus.ISSUED, issued_on

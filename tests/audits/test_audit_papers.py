@@ -4,6 +4,7 @@ import uuid
 from datetime import date, timedelta
 
 import pytest
+from django.core.exceptions import ValidationError
 from django.urls import reverse
 
 from audits.models import AuditPaper, PaperStatus
@@ -18,10 +19,11 @@ from audits.services.papers import (
 from dispatches.errors import NoLongerDraft
 from history.errors import IssuedIsFrozen
 from history.writing import SYSTEM
-from incidents.statements.checks import Unfilled, WrongIssueDay, WrongPaperDay
+from incidents.statements.checks import Unfilled, WrongPaperDay
 from incidents.statements.staff_names import NamesStaff
 from organization.models import Role
 from tests.audits.factories import TODAY, AuditItemFactory, planned, settled
+from tests.dispatches.desk import has_left
 from tests.incidents.pages import boxes, signed_in
 from tests.organization.factories import DepartmentFactory, person
 from tests.printing.papers import text_of
@@ -50,8 +52,9 @@ def filled(paper, **given):
     return edit_audit_paper(paper, actor=SYSTEM, **said | texts | given)
 
 
-def issued(paper, **given):
-    return issue_audit_paper(paper, **{"issued_on": TODAY, "lock": paper.lock, "on": TODAY, "actor": SYSTEM} | given)
+def issued(paper, on=TODAY, **given):
+    given = {"particulars": has_left(paper, on), "lock": paper.lock, "actor": SYSTEM} | given
+    return issue_audit_paper(paper, on=on, **given)
 
 
 def test_it_tells_each_finding_and_leaves_open_what_is_not_settled():
@@ -81,10 +84,10 @@ class TestAfterAnAudit:
         with pytest.raises(Unfilled, match="実施概要"):
             issued(paper)
         paper = filled(paper)
-        with pytest.raises(WrongIssueDay):
-            issued(paper, issued_on=TODAY + timedelta(days=1))
+        with pytest.raises(ValidationError, match="送付した日"):
+            issued(paper, particulars=has_left(paper, sent_on=TODAY + timedelta(days=1)))
         with pytest.raises(WrongPaperDay):
-            issued(paper, issued_on=TODAY - timedelta(days=1))
+            issued(paper, on=TODAY - timedelta(days=1))
         assert AuditPaper.objects.get().status == PaperStatus.DRAFT
 
     def test_no_name_of_the_staff_goes_out(self):

@@ -150,7 +150,7 @@ def test_what_is_issued_bears_the_anchor_of_its_day_at_the_foot():
     paper = edit_audit_paper(paper, actor=SYSTEM, **said | texts)
     table_issued()
     anchor = Anchor.now(timezone.now())
-    paper = issue_audit_paper(paper, issued_on=TODAY, lock=paper.lock, on=TODAY, actor=SYSTEM)
+    paper = issue_audit_paper(paper, lock=paper.lock, on=TODAY, actor=SYSTEM)
     assert fold(anchor.printed) in fold(text_of(content_of(paper.file)))
     anchor = Anchor.now(timezone.now())
     assert fold(anchor.printed) in fold(text_of(sheets.printed(issued(), TODAY, allow_missing=False)))

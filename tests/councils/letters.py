@@ -12,6 +12,7 @@ from councils.meetings.services.outcomes import record_outcome
 from councils.models import BlockKind, LetterKind, Result, Subject
 from history.writing import SYSTEM
 from tests.councils.sittings import adjourned
+from tests.dispatches.desk import has_left
 
 TITLE = "見本の指針の改定について"
 GROUND = GROUNDS[Subject.FREE]
@@ -53,7 +54,7 @@ def confirmed(letter):
 def issued(letter):
     if letter.is_opinion and not letter.confirmed_on:
         letter = confirmed(letter)
-    return issue_council_letter(letter, **by_system())
+    return issue_council_letter(letter, particulars=has_left(letter, timezone.localdate()), **by_system())
 
 
 def published(draft):

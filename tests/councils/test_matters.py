@@ -165,7 +165,7 @@ def test_a_paper_that_was_attached_to_a_typed_item_waits_no_longer(term, today):
     seed_layouts(SYSTEM)
     audits.AuditItemFactory()
     audits.settled(audits.planned(DepartmentFactory()))
-    paper = audit_papers.issued(audit_papers.filled(audit_papers.drafted()), issued_on=today, on=today)
+    paper = audit_papers.issued(audit_papers.filled(audit_papers.drafted()), on=today)
     year = fiscal_year.of(today) - 1
     reports.table_issued(year, today)
     report = reports.issued(year, today)

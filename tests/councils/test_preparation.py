@@ -15,6 +15,7 @@ from councils.models import Distribution, LetterKind, Result, Subject
 from councils.papers.services import add_paper, distribute
 from dispatches.models import Dispatch
 from dispatches.services.approvals import approve_dispatch
+from dispatches.services.issues import Particulars
 from history.writing import SYSTEM
 from notices import jobs
 from notices.models import Job
@@ -206,7 +207,7 @@ def test_the_packet_is_not_the_main_button_while_a_paper_awaits_its_approval(mee
     if waits == "諮問書":
         item = asked(meeting)
         add_paper(item, title="概要", text="１ 概要", is_ready=True, actor=SYSTEM)
-        convene_meeting(meeting, actor=SYSTEM)
+        convene_meeting(meeting, particulars=Particulars(sent_on=timezone.localdate()), actor=SYSTEM)
         drafted(item, LetterKind.CONSULTATION)
     choose()
     page = press(visitor, visitor.open(meeting.get_absolute_url()), "決裁依頼", document_number="見本第4号")

@@ -36,6 +36,7 @@ from printing.prose.filling import TO_FILL
 from tests.courses import Course, step, usually
 from tests.disclosures.factories import PERSON
 from tests.disclosures.steps import all_titles, answered, asked, decided, documented, executed, name_withheld
+from tests.dispatches.desk import has_left
 from tests.dispatches.sending import WHY, Sending, dispatches
 
 NO_YES, RARELY = [False, True], usually(False, True)
@@ -405,7 +406,10 @@ class RequestSteps(Sending, Course):
 
     @step(papers, lambda row: row.stage == Approval.APPROVED, weight=8, later=NO_YES)
     def issue_letter(self, letter, later):
-        given = {"harmless": "題名の一部であるため。", "particulars": Particulars(sends_later=later)}
+        given = {
+            "harmless": "題名の一部であるため。",
+            "particulars": Particulars() if later else has_left(letter, self.day),
+        }
         letters.issue_letter(letter, lock=letter.lock, **given, **self.by)
 
     @step(when=lambda case: not refusals(case), weight=3, gives_up=NO_YES)

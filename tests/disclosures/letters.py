@@ -33,6 +33,7 @@ from printing.models import SheetLayout
 from printing.prose.filling import TO_FILL
 from tests.disclosures.factories import RECEIVED_ON, ground, terms, ticket
 from tests.disclosures.steps import remedied
+from tests.dispatches.desk import has_left
 from tests.organization.factories import DepartmentFactory, person
 from tests.seeds import seed_layouts
 
@@ -196,7 +197,8 @@ def issued(letter, **given):
     """The letter as it went out, with nothing left to fill in."""
     letter = edited(letter)
     given = {"harmless": "題名の一部であるため。"} | given  # 「見本」 is the family name of whoever asks
-    return issue_letter(letter, lock=letter.lock, on=LATER, actor=SYSTEM, **given)
+    given = {"particulars": has_left(letter, LATER), "on": LATER} | given
+    return issue_letter(letter, lock=letter.lock, actor=SYSTEM, **given)
 
 
 def text(letter, key):

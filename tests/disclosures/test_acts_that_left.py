@@ -88,9 +88,10 @@ def post(client, route, *keys, **typed):
     return client.post(url, boxes(client, url) | typed)
 
 
-def issue(letter, on, **particulars):
+def issue(letter, on, sends_later=False):
     letter = Letter.objects.get(pk=letter.pk)
-    given = {"harmless": "題名の一部であるため。", "particulars": issues.Particulars(**particulars or {"sent_on": on})}
+    particulars = issues.Particulars(sent_on=None if sends_later else on)
+    given = {"harmless": "題名の一部であるため。", "particulars": particulars}
     return issue_letter(letter, lock=letter.lock, **given, **by(on))
 
 

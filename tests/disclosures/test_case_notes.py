@@ -68,8 +68,9 @@ def test_a_request_by_mandate_has_a_step_for_the_persons_own_wish(office):
 
 def test_a_letter_and_a_copy_are_posted_with_a_tracking_number_under_the_key(office):
     outcome = steps.decided(steps.documented(received(), Found("票")))
-    posted = Particulars(way="registered", tracking_number=NUMBER)
-    letter = letters.issued(letters.drafted(outcome.case), particulars=posted)
+    draft = letters.drafted(outcome.case)
+    posted = Particulars(sent_on=draft.paper_day, way="registered", tracking_number=NUMBER)
+    letter = letters.issued(draft, particulars=posted)
     assert all(words in office.get(letter.get_absolute_url()).text for words in ("簡易書留", NUMBER))
     url, typed = reverse("record_sending", args=[dispatch_of(letter).pk]), {"sent_on": letter.paper_day}
     assert "郵便で送付した場合のみ" in office.post(url, typed | {"way": "visit", "tracking_number": NUMBER}).text

@@ -158,7 +158,8 @@ def test_the_wait_of_a_third_party_and_the_figures_count_from_the_approval(desk,
         False,
     ]
     choose(Mode.NONE)
-    letters.issue_letter(told, lock=told.lock, on=approved_on, actor=SYSTEM, harmless="題名の一部であるため。")
+    posted = {"particulars": Particulars(sent_on=approved_on), "harmless": "題名の一部であるため。"}
+    letters.issue_letter(told, lock=told.lock, on=approved_on, actor=SYSTEM, **posted)
     with pytest.raises(NotExecutable, match="第三者が反対"):
         executed(outcome, on=approved_on + timedelta(14))
 
@@ -281,16 +282,17 @@ def test_the_decision_after_a_ruling_is_changed_in_place_and_dated_by_its_approv
     given = {"on": day, "actor": SYSTEM}
     if mode == Mode.IN_APPLICATION:
         papers.approved(changed, desk.people, on=day)
+        given["particulars"] = Particulars(sent_on=day)
     else:
-        early = Particulars(approved_on=ON - timedelta(1), approver="課長")
+        early = Particulars(sent_on=TODAY, approved_on=ON - timedelta(1), approver="課長")
         with pytest.raises(ValidationError, match="決裁の対象が生じた日"):
             letters.issue_letter(changed, lock=changed.lock, particulars=early, **given)
         with rolled_back():
-            before_draft = Particulars(approved_on=TODAY - timedelta(3), approver="課長")
+            before_draft = Particulars(sent_on=TODAY, approved_on=TODAY - timedelta(3), approver="課長")
             letters.issue_letter(changed, lock=changed.lock, particulars=before_draft, **given)
             assert case.appeals.get().new_decided_on == before_draft.approved_on
             assert waiting.first_day(case.letters.get()) == before
-        given["particulars"] = Particulars(approved_on=day, approver="課長")
+        given["particulars"] = Particulars(sent_on=day, approved_on=day, approver="課長")
     sent = letters.issue_letter(changed, lock=case.letters.get().lock, **given)
     decision, first = in_force(again(case).outcomes.get()), waiting.first_day(case.letters.get())
     assert (decision.kind, decision.decided_on, "全部を開示" in LETTERS.page(sent, {})) == ("full", day, True)

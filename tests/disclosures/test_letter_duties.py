@@ -36,6 +36,7 @@ from tests.disclosures.letters import drafted, edited, text
 from tests.disclosures.standing import again
 from tests.disclosures.steps import ON, decided, documented, executed, heard, name_withheld, notified
 from tests.disclosures.test_law_requests import _ward, decision_letters, held
+from tests.dispatches.desk import has_left
 from tests.incidents.pages import boxes
 from tests.wards import shared
 from tests.writes import rolled_back
@@ -49,7 +50,8 @@ _rows, rows = shared(_ward)
 
 def issued(letter, **texts):
     letter = edited(letter, **texts)
-    return letters.issue_letter(letter, lock=letter.lock, harmless="題名の一部であるため。", **BY)
+    given = {"harmless": "題名の一部であるため。", "particulars": has_left(letter)}
+    return letters.issue_letter(letter, lock=letter.lock, **given, **BY)
 
 
 def warnings(letter):

@@ -33,7 +33,7 @@ from tests.disclosures.letters import drafted, edited, issued, text, ward
 from tests.disclosures.standing import again
 from tests.disclosures.steps import ON, answered, asked, decided, documented, executed, name_withheld, notified
 from tests.dispatches import desk as papers
-from tests.dispatches.desk import TODAY
+from tests.dispatches.desk import TODAY, has_left
 from tests.organization.factories import person
 from tests.visiting import Visitor, words_of
 from tests.wards import shared
@@ -240,7 +240,7 @@ def test_a_document_that_is_found_after_a_quashed_absence_is_decided_and_handed_
     assert text(letter, "documents") == "1｜相談メモ｜6枚"
     assert "裁決に基づき" in letter_words(letter)["lead"]
     letter = edited(letter, purpose="相談のため")
-    issue_letter(letter, lock=letter.lock, **BY)
+    issue_letter(letter, lock=letter.lock, particulars=has_left(letter), **BY)
 
     page = press(w, press(w, desk(w, case), "請求者が来庁した"), "実施を登録")
     assert "枚数または単価の登録がありません" not in page.response.text

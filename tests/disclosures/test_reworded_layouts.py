@@ -22,6 +22,7 @@ from tests.disclosures.factories import received, reference
 from tests.disclosures.letters import LATER, drafted, edited, issued, row, text, ward
 from tests.disclosures.standing import again
 from tests.disclosures.steps import ON, TITLE, decided, documented, executed, heard, notified
+from tests.dispatches.desk import has_left
 from tests.home.dashboards import groups
 from tests.incidents.pages import boxes, signed_in
 from tests.organization.factories import person
@@ -64,7 +65,7 @@ def disclosure(office, wished_method):
     letter = edited(letter)
     set_day(letter, date(2024, 6, 18))
     letter.save_as(SYSTEM, action="edit_letter")
-    issue_letter(letter, lock=letter.lock, on=LATER, actor=SYSTEM)
+    issue_letter(letter, lock=letter.lock, particulars=has_left(letter), on=LATER, actor=SYSTEM)
     plan = Plan(again(case).outcomes.get(), ON)
     return plan.cost, plan.offered_days, plan.until
 

@@ -93,7 +93,8 @@ def test_all_that_has_not_left_goes_with_it_and_the_trail_still_reads(office):
     answered(*asked(case, department), Found("相談票", 1, [name_withheld()]))
     original = storage.keep(storage.ORIGINAL, case.documents.get(), b"%PDF", SYSTEM)
     decided(case, OutcomeKind.PARTIAL)
-    letter = letters.issued(letters.drafted(again(case)), particulars=Particulars(sends_later=True))
+    draft = letters.drafted(again(case))
+    letter = letters.issued(draft, particulars=Particulars(), on=draft.paper_day)
     with refused(DomainError, "通知書等1件"):
         strike_out_request(case, **WHY, **BY)
     cancel_dispatch(dispatch_of(letter), **WHY, **BY)

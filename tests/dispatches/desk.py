@@ -6,6 +6,7 @@ from django.utils import timezone
 
 from dispatches.models import ApprovalPolicy, Dispatch, Mode
 from dispatches.services.approvals import approve_dispatch, submit_paper
+from dispatches.services.issues import Particulars
 from history.writing import SYSTEM
 from organization.models import Department, Role
 from tests.client import Client
@@ -38,6 +39,13 @@ def approved(paper, desk, on=TODAY):
 
 def dispatch_of(paper):
     return Dispatch.objects.of(paper.PAPER_KIND, paper.pk).first()
+
+
+def has_left(paper, on=TODAY, **typed):
+    """Return the particulars of a draft that has left: on its date, or on `on` if it was approved after that date."""
+    dispatch = dispatch_of(paper)
+    is_approved_later = dispatch and dispatch.approved_on and dispatch.approved_on > paper.paper_day
+    return Particulars(**{"sent_on": on if is_approved_later else paper.paper_day} | typed)
 
 
 def browser(user):

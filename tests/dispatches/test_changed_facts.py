@@ -199,12 +199,12 @@ def test_an_old_window_responds_409_when_the_facts_have_changed(desk):
         assert (response.status_code, "現在：転居先" in response.text) == (409, True)
     prompt = statements.complete(statements.drafted(kind=StatementKind.PROMPT, law="act"))
     url = reverse("approve_dispatch", args=[submitted(prompt, desk).pk])
-    form = version(head, url)
+    form = version(head, url) | {"seen": head.get(url).context["seen"]}
     edited(prompt.incident, "1800名分")
     response = head.post(url, form)
     assert response.status_code == 409
     assert "1,800" in "".join(change.after for change in response.context["stale_page"].changes)
-    assert head.post(url).status_code == 422
+    assert head.post(url, {"seen": head.get(url).context["seen"]}).status_code == 422
 
 
 def test_a_report_that_differs_offers_nothing_to_copy(desk):
@@ -275,7 +275,7 @@ def test_an_audit_paper_takes_a_new_finding_and_keeps_what_was_typed(desk):
     planned(DepartmentFactory(name="税務課"))
     correction = correct_dispatch(Dispatch.objects.get(pk=row.dispatch_key), **BY)
     with refused(FactsChanged, "結果概要"):
-        audit_papers.issued(correction, issued_on=TODAY, on=TODAY)
+        audit_papers.issued(correction, on=TODAY)
 
 
 def test_no_notice_or_packet_names_a_withdrawn_proposal_and_the_home_tells_of_the_lapse(desk):

@@ -15,7 +15,6 @@ from dispatches.errors import NotApproved, NotApprover, OtherStage
 from dispatches.models import Dispatch, Mode
 from dispatches.services.afterwards import cancel_dispatch, correct_dispatch, record_sending, revoke_sending
 from dispatches.services.approvals import approve_dispatch, return_dispatch, withdraw_dispatch
-from dispatches.services.issues import Particulars
 from history.errors import DomainError
 from history.writing import SYSTEM
 from notices.models import Notice
@@ -26,7 +25,7 @@ from organization.services import assign
 from tests.disclosures.dump import whole_database
 from tests.disclosures.letters import decided, drafted, edited, ward
 from tests.disclosures.steps import executed
-from tests.dispatches.desk import TODAY, approved, browser, choose, dispatch_of, office, submitted
+from tests.dispatches.desk import TODAY, approved, browser, choose, dispatch_of, has_left, office, submitted
 from tests.home.dashboards import tasks
 from tests.incidents.pages import boxes
 from tests.organization.factories import DepartmentFactory, OrganFactory, UserFactory, person
@@ -49,9 +48,14 @@ def _letter_and_desk():
 _rows, desk = shared(_letter_and_desk)
 
 
-def issue(letter, **particulars):
+def issue(letter, **typed):
     letter.refresh_from_db()
-    return issue_letter(letter, lock=letter.lock, particulars=Particulars(**particulars), **BY)
+    return issue_letter(letter, lock=letter.lock, particulars=has_left(letter, **typed), **BY)
+
+
+def issue_unsent(letter):
+    letter.refresh_from_db()
+    return issue_letter(letter, lock=letter.lock, on=letter.paper_day, actor=SYSTEM)
 
 
 def notified_on(letter):
@@ -152,8 +156,9 @@ def test_the_head_reads_the_case_with_a_logged_look_and_returns_the_letter_from_
     assert head.get(page("edit_letter", letter)).status_code == 403
     assert browser(person(Role.HEAD)).get(task.url).status_code == 404
     url = reverse("return_dispatch", args=[dispatch_of(letter).pk])
-    assert head.post(url, {"reason": " "}).status_code == 422
-    assert head.post(url, {"reason": "花子さんの住所を確認"}).status_code == 303
+    seen = {"seen": head.get(url).context["seen"]}
+    assert head.post(url, seen | {"reason": " "}).status_code == 422
+    assert head.post(url, seen | {"reason": "花子さんの住所を確認"}).status_code == 303
     assert "花子さんの住所を確認" in clerk.get(tasks(desk.clerk, "papers_to_send")[0].url).text
     assert "花子さんの住所" not in whole_database()
 
@@ -183,7 +188,7 @@ def test_another_organ_may_record_its_own_approval(desk):
 
 
 def test_the_person_is_notified_when_the_sending_is_recorded_and_that_can_be_corrected(desk):
-    letter = issue(desk.letter, sends_later=True)
+    letter = issue_unsent(desk.letter)
     dispatch, day = dispatch_of(letter), letter.paper_day
     assert notified_on(letter) is None
     assert lead(letter).button.url == reverse("record_sending", args=[dispatch.pk])
@@ -229,7 +234,7 @@ def test_a_correction_names_the_letter_and_leaves_its_day(desk):
 
 
 def test_the_home_asks_for_the_correction_of_an_unsent_letter_and_not_for_its_sending(desk):
-    wrong = issue(desk.letter, sends_later=True)
+    wrong = issue_unsent(desk.letter)
     correction = correct_dispatch(dispatch_of(wrong), **BY)
     (task,) = tasks(desk.clerk, "papers_to_send")
     assert task.verb == "訂正・再送の書類を作成する"
@@ -240,7 +245,7 @@ def test_the_home_asks_for_the_correction_of_an_unsent_letter_and_not_for_its_se
 
 
 def test_a_letter_of_a_cancelled_decision_says_so_wherever_it_is_listed(desk):
-    letter, clerk = issue(desk.letter, sends_later=True), browser(desk.clerk)
+    letter, clerk = issue_unsent(desk.letter), browser(desk.clerk)
     urls = [letter.get_absolute_url(), f"{letter.case.get_absolute_url()}?tab=letters", reverse("dispatch_list"), "/"]
     remove_outcome(letter.outcome, reason="誤り", actor=SYSTEM)
     assert [url for url in urls if "決定取消済" not in clerk.get(url).text] == []

@@ -25,7 +25,7 @@ from tests.councils.factories import TermFactory, meeting_of
 from tests.councils.sittings import sitting
 from tests.disclosures import letters
 from tests.disclosures.factories import SUBJECT, received
-from tests.disclosures.test_desk import BLANKS, SUBMIT, office, press
+from tests.disclosures.test_desk import office
 from tests.dispatches.desk import TODAY, browser, submitted
 from tests.incidents import test_statements as statements
 from tests.incidents.pages import boxes
@@ -46,13 +46,12 @@ def edit_layout(code, old, new="別紙のとおり"):
 
 
 def test_the_desk_names_the_text_to_writer_and_approver_and_then_asks_for_a_new_draft(desk):
-    url = desk.case.get_absolute_url()
     edit_layout("letter-decision-full", "{remarks}")
-    assert WARNING not in desk.clerk.get(url).text
-    as_released = {"reason": REMARK, "reason-group": []}
-    preview = press(desk.clerk, desk.case, **as_released, preview="1")
-    assert f"入力した「{REMARK}」{WARNING}" in preview.text
-    assert press(desk.clerk, preview, **SUBMIT | BLANKS | as_released).status_code == 303
+    assert WARNING not in desk.clerk.get(desk.case.get_absolute_url()).text
+    letter = letters.edited(letters.drafted(letters.decided("full", reason=REMARK).case))
+    url = f"{letter.case.get_absolute_url()}?letter={letter.pk}"
+    assert f"入力した「{REMARK}」{WARNING}" in desk.clerk.get(url).text
+    submitted(letter, desk.people)
     assert f"入力した「{REMARK}」{WARNING}" in desk.head.get(url).text
     edit_layout("letter-decision-full", "別紙のとおり", "{remarks}")
     assert f"入力した「{REMARK}」が、この下書きにありません" in desk.head.get(url).text

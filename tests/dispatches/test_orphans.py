@@ -15,7 +15,6 @@ from dispatches.models import Dispatch
 from dispatches.services import orphans, upgrade
 from dispatches.services.afterwards import cancel_dispatch, correct_dispatch
 from dispatches.services.approvals import approve_dispatch, return_dispatch, submit_paper
-from dispatches.services.issues import Particulars
 from history.signals import rows_written
 from history.writing import SYSTEM
 from incidents.cases.services.reporting import cancel_incident
@@ -52,7 +51,7 @@ _rows, desk = shared(_desk)
 
 def issued_unsent(letter, desk):
     approved(letter, desk, letter.paper_day)
-    given = {"lock": letter.lock, "on": letter.paper_day, "particulars": Particulars(sends_later=True)}
+    given = {"lock": letter.lock, "on": letter.paper_day}
     return issue_letter(letter, actor=SYSTEM, **given)
 
 

@@ -138,7 +138,7 @@ def test_an_audit_paper_is_approved_within_the_audit(desk):
         with refused(ValidationError, "監査対象"):
             audit_papers.issued(paper, particulars=Particulars(approved_on=paper.paper_day, approver="住宅課長"))
     assert approve_on_the_page(auditor).status_code == 303
-    assert audit_papers.issued(paper).stage == "sent"
+    assert audit_papers.issued(paper, on=TODAY).stage == "sent"
 
 
 def approve_on_the_page(approver):

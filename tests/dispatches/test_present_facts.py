@@ -26,7 +26,6 @@ from dispatches.errors import NotApproved
 from dispatches.models import Mode
 from dispatches.services.afterwards import correct_dispatch
 from dispatches.services.approvals import approve_dispatch, lapse_changed
-from dispatches.services.issues import Particulars
 from history.errors import DomainError
 from history.facts import Fact, FactsChanged, changes, snapshot
 from history.writing import SYSTEM
@@ -38,7 +37,7 @@ from tests.disclosures.dump import whole_database
 from tests.disclosures.factories import received
 from tests.disclosures.letters import asked, decided, drafted, edited, on_the_way, text, ward
 from tests.disclosures.pages import desk_form
-from tests.dispatches.desk import TODAY, approved, browser, choose, dispatch_of, office, submitted
+from tests.dispatches.desk import TODAY, approved, browser, choose, dispatch_of, has_left, office, submitted
 from tests.ending import end_transaction
 from tests.home.dashboards import tasks
 from tests.incidents.pages import boxes
@@ -68,7 +67,7 @@ def moved(case, **person):
 
 def issue(letter, on=TODAY, **particulars):
     letter = Letter.objects.get(pk=letter.pk)
-    return issue_letter(letter, lock=letter.lock, on=on, actor=SYSTEM, particulars=Particulars(**particulars))
+    return issue_letter(letter, lock=letter.lock, on=on, actor=SYSTEM, particulars=has_left(letter, on, **particulars))
 
 
 def url(route, letter):
@@ -99,7 +98,7 @@ def test_a_move_after_the_approval_stops_the_letter_until_it_takes_the_new_addre
     for route in ("print_address", "print_enclosure", "print_letter", "export_letter"):
         assert clerk.get(url(route, old))["Location"] == old.get_absolute_url()
     assert lapses(desk.head) == 0
-    assert clerk.post(url("issue_letter", old), form).status_code == 422
+    assert clerk.post(url("issue_letter", old), form).status_code == 409
     assert (old.stage, lapses(desk.head), lapses(desk.clerk)) == ("lapsed", 1, 1)
     assert clerk.post(url("redraft_letter", old)).status_code == 303
     new = old.case.letters.get(status="draft")
@@ -165,7 +164,7 @@ def test_a_draft_of_an_earlier_release_is_stale_only_where_it_proves_it(desk):
 
 def test_an_issued_letter_stays_and_warns_of_a_move_until_it_is_sent(desk):
     approved(desk.letter, desk)
-    letter, clerk = issue(desk.letter, sends_later=True), browser(desk.clerk)
+    letter, clerk = issue(desk.letter, sent_on=None), browser(desk.clerk)
     moved(letter.case)
     assert f"現在：{NEW}" in clerk.get(letter.get_absolute_url()).text
     assert clerk.get(url("print_address", letter)).status_code == 303

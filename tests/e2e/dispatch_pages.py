@@ -18,7 +18,7 @@ def dispatches():
     """A letter that waits for the head, one that was sent, and minutes to publish; the setting is "none" again."""
     waiting, sent = (edited(drafted(decided().case), number=f"見本第{number}号") for number in (901, 902))
     choose(Mode.RECORDED)
-    recorded = Particulars(approved_on=sent.paper_day, approver="情報公開課長")
+    recorded = Particulars(sent_on=sent.paper_day, approved_on=sent.paper_day, approver="情報公開課長")
     sent = issue_letter(sent, lock=sent.lock, particulars=recorded, on=TODAY, actor=SYSTEM)
     choose()
     asked = submit_paper(waiting.PAPER_KIND, waiting, on=TODAY, actor=person("kokai-tanto"))

@@ -21,7 +21,7 @@ from tests.disclosures.factories import received, reference
 from tests.disclosures.letters import drafted, edited
 from tests.disclosures.standing import again
 from tests.disclosures.steps import answered, asked, decided, executed, name_withheld
-from tests.dispatches.desk import TODAY, choose
+from tests.dispatches.desk import TODAY, choose, has_left
 from tests.e2e import test_request_case as request
 from tests.e2e.filing import field, task_row
 from tests.e2e.leading import Walk, follow
@@ -50,7 +50,7 @@ def closed_request():
     as_wished = Particulars(is_as_wished=True)
     outcome = decided(again(case), kind=OutcomeKind.PARTIAL, particulars=as_wished, decided_on=TODAY, on=TODAY)
     letter = edited(drafted(again(case), paper_day=TODAY), purpose="健康相談に応じるため（見本）")
-    issue_letter(letter, lock=letter.lock, on=TODAY, actor=SYSTEM)
+    issue_letter(letter, lock=letter.lock, particulars=has_left(letter), on=TODAY, actor=SYSTEM)
     executed(outcome, on=TODAY, fee=0)
     return close_request(case, retention_years=5, on=TODAY, actor=SYSTEM)
 

@@ -10,6 +10,7 @@ from dispatches.models import Mode
 from history.writing import SYSTEM
 from printing.prose.filling import TO_FILL
 from tests.dispatches import desk
+from tests.dispatches.desk import has_left
 from tests.upgrade import issue_and_appeal as papers
 from tests.upgrade import small_ward
 from tests.upgrade.issue_and_appeal import TODAY
@@ -20,7 +21,7 @@ def issue_audit_report():
     texts = {name: getattr(paper, name).replace(TO_FILL, "見本") for name in ("overview", "results")}
     head = {"title": f"{paper.title}（見本）", "issuer": paper.issuer, "paper_day": TODAY}
     paper = edit_audit_paper(paper, **head, **texts, lock=paper.lock, actor=SYSTEM)
-    issue_audit_paper(paper, issued_on=TODAY, lock=paper.lock, on=TODAY, actor=SYSTEM)
+    issue_audit_paper(paper, particulars=has_left(paper), lock=paper.lock, on=TODAY, actor=SYSTEM)
 
 
 def add_samples():

@@ -436,8 +436,7 @@ def approved_notice(number, wished_method="copy", postage=None):
 
 def issued_and_unsent():
     letter = approved_notice("見本第107号")
-    unsent = Particulars(sends_later=True)
-    issue_letter(letter, lock=letter.lock, on=TODAY, particulars=unsent, actor=user("kokai-tanto"))
+    issue_letter(letter, lock=letter.lock, on=TODAY, actor=user("kokai-tanto"))
     return letter.case
 
 

@@ -41,9 +41,7 @@ def issue_council_letter(
         raise DomainError(
             f"書類の日付（{format_date(letter.paper_day)}）より前には、発出できません。本日発出するときは、日付を編集してください。"
         )
-    with issue(
-        letter.PAPER_KIND, letter, issued_on=letter.paper_day, on=on, actor=actor, particulars=particulars
-    ) as dispatch:
+    with issue(letter.PAPER_KIND, letter, on=on, actor=actor, particulars=particulars) as dispatch:
         letter.status = PaperStatus.ISSUED
         letter.issued_on = dispatch.issued_on
         letter.file = letter.upload

@@ -56,10 +56,10 @@ def convene_meeting(
     Body.objects.select_for_update().get(pk=meeting.body_id)  # two notices at once get two numbers
     today = timezone.localdate()
     fields = {"text": text, "document_number": document_number, "issuer": issuer, "has_seal": has_seal}
-    day = particulars.paper_day or today
+    day = particulars.sent_on or today
     notice = _notice(meeting, day, reply_by=reply_by, **fields)
     given = {"particulars": particulars, "options": fields | {"reply_by": reply_by and str(reply_by)}}
-    with issues.issue(PAPER_KIND, meeting, issued_on=day, on=today, actor=actor, **given):
+    with issues.issue(PAPER_KIND, meeting, on=today, actor=actor, **given):
         meeting.store_as(actor, action="convene_meeting", status=MeetingStatus.CONVENED, convened_on=day)
         notice.save_as(actor, action="convene_meeting")
         meeting.replacement = replacement(meeting)

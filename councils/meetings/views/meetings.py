@@ -155,7 +155,7 @@ class ConveneMeetingView(IssueMixin, MeetingFormView):
     error_fields = {TooLateToReply: "reply_by"}
 
     def get_success_message(self, result: Meeting) -> str:
-        return self.success_message if self.particulars.sends_later else "開催通知を発出し、送付を登録しました。"
+        return "開催通知を発出し、送付を登録しました。" if self.has_left else self.success_message
 
     def get_initial(self) -> dict[str, Any]:
         notice = Convocation.objects.filter(meeting=self.object).first()

@@ -178,7 +178,7 @@ def publish(
         raise refusal
     today = timezone.localdate()
     given = {"particulars": particulars, "options": {"note": note}, "action": action}
-    with issues.issue(PAPER_KIND, minutes, issued_on=today, on=today, actor=actor, **given):
+    with issues.issue(PAPER_KIND, minutes, on=today, actor=actor, **given):
         return _publish(minutes, note, action, actor, today)
 
 

@@ -46,7 +46,7 @@ SHEET = "letter"
 def issue_letter(
     letter: Letter, *, lock: int, on: date, actor: Actor, harmless: str = "", particulars: Particulars = NO_PARTICULARS
 ) -> Letter:
-    """通知書等の発出 on the day that the paper bears, which an approval moves (`set_day`); `on` is today.
+    """通知書等の発出 under the date `on`, which is today, or that on which it has already left (`set_day`).
 
     What it tells counts as told once it is sent.
     `harmless`: why words that a third party reads do not tell who asks; it stays in the trail. Raises NoLongerDraft,
@@ -58,11 +58,11 @@ def issue_letter(
     if why := bundles.why_early(row):
         raise DomainError(why)
     _decide_first(row, particulars, on, actor)
-    is_sent_as_dated = not particulars.sends_later and particulars.sent_on in (None, row.paper_day)
+    is_sent_as_dated = particulars.sent_on == row.paper_day
     _require_fit(row, on)
     reason = _checked(row, harmless, actor)
     _require_tellable(row, on, actor, checks_step=not is_sent_as_dated)
-    with issues.issue(Letter.PAPER_KIND, row, issued_on=row.paper_day, on=on, actor=actor, particulars=particulars):
+    with issues.issue(Letter.PAPER_KIND, row, on=on, actor=actor, particulars=particulars):
         row.store_as(actor, action="issue_letter", reason=reason, status=LetterStatus.ISSUED, issued_on=row.paper_day)
     issued.keep(SHEET, row, actor=actor, key=row.case.key)
     return row

@@ -17,7 +17,6 @@ from disclosures.models import EventKind, OutcomeKind, Proves, Ruling
 from disclosures.requesters.services import deaths, notes, representation
 from disclosures.requesters.services.people import Proof
 from dispatches.services.afterwards import record_return, record_sending, revoke_return, revoke_sending
-from dispatches.services.issues import Particulars
 from tests.disclosures import letters, steps
 from tests.disclosures.factories import proof_kind, received, requester_kind, terms
 from tests.dispatches.desk import dispatch_of
@@ -82,7 +81,7 @@ def decided(w):
 @start(decided)
 def letter_issued(w):
     letter = letters.edited(letters.drafted(w.case, paper_day=DAY))
-    given = {"harmless": "題名の一部であるため。", "particulars": Particulars(sends_later=True)}
+    given = {"harmless": "題名の一部であるため。"}
     w.dispatch = dispatch_of(letters.issue_letter(letter, lock=letter.lock, on=DAY, actor=w.office, **given))
 
 

@@ -17,13 +17,13 @@ from audits.services.papers import (
     issue_audit_paper,
 )
 from dispatches.errors import NoLongerDraft
+from dispatches.services.issues import Particulars
 from history.errors import IssuedIsFrozen
 from history.writing import SYSTEM
 from incidents.statements.checks import Unfilled, WrongPaperDay
 from incidents.statements.staff_names import NamesStaff
 from organization.models import Role
 from tests.audits.factories import TODAY, AuditItemFactory, planned, settled
-from tests.dispatches.desk import has_left
 from tests.incidents.pages import boxes, signed_in
 from tests.organization.factories import DepartmentFactory, person
 from tests.printing.papers import text_of
@@ -53,7 +53,7 @@ def filled(paper, **given):
 
 
 def issued(paper, on=TODAY, **given):
-    given = {"particulars": has_left(paper, on), "lock": paper.lock, "actor": SYSTEM} | given
+    given = {"particulars": Particulars(sent_on=on), "lock": paper.lock, "actor": SYSTEM} | given
     return issue_audit_paper(paper, on=on, **given)
 
 
@@ -85,7 +85,7 @@ class TestAfterAnAudit:
             issued(paper)
         paper = filled(paper)
         with pytest.raises(ValidationError, match="送付した日"):
-            issued(paper, particulars=has_left(paper, sent_on=TODAY + timedelta(days=1)))
+            issued(paper, particulars=Particulars(sent_on=TODAY + timedelta(days=1)))
         with pytest.raises(WrongPaperDay):
             issued(paper, on=TODAY - timedelta(days=1))
         assert AuditPaper.objects.get().status == PaperStatus.DRAFT

@@ -65,7 +65,7 @@ def test_a_coming_meeting_is_led_from_its_notice_to_its_packet(secretary):
 
     sending = shown(secretary, meeting)["primary"].button
     assert sending.label == "送付を登録"
-    assert secretary.post(sending.url, {"sent_on": timezone.localdate(), "means": "letter"}).status_code == 303
+    assert secretary.post(sending.url, {"sent_on": timezone.localdate(), "way": "letter"}).status_code == 303
     assert shown(secretary, meeting)["primary"].button.label == "根拠を選択"
     meeting.body.store_as(SYSTEM, action="edit_reference", omits_letters=True)
     step = shown(secretary, meeting)["primary"]

@@ -22,6 +22,7 @@ from organization.permissions.grants import EDITS
 MAX_AGE = 30 * 60  # seconds
 _MOST_TASKS = 50  # a cookie has little room
 _ATTRIBUTE, _KEEPS = "menu_counts", "keeps_menu_counts"
+_SETTLES = "settles_a_task"
 
 
 class _Count(NamedTuple):
@@ -39,6 +40,11 @@ def remember(request: HttpRequest, total: int, urls: Iterable[Iterable[str]]) ->
 def keep(request: HttpRequest) -> None:
     """This write settles no task, as when an interview saves an answer."""
     setattr(request, _KEEPS, True)
+
+
+def settle(request: HttpRequest) -> None:
+    """This write is a step although its route otherwise only edits, as when a review's page returns a filing."""
+    setattr(request, _SETTLES, True)
 
 
 def known(request: HttpRequest) -> int | None:
@@ -71,7 +77,7 @@ def is_step(request: HttpRequest, response: HttpResponse) -> bool:
         return False
     rule = RULES.get(request.resolver_match.url_name or "") if request.resolver_match else None
     is_visit = getattr(request, "is_visit", False) and request.user.is_authenticated
-    return is_visit and rule is not None and rule.only is not EDITS
+    return is_visit and rule is not None and (rule.only is not EDITS or hasattr(request, _SETTLES))
 
 
 def _after_step(request: HttpRequest, response: HttpResponse) -> _Count | None:

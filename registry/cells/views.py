@@ -21,7 +21,7 @@ from registry.cells.filing import Filing
 from registry.cells.forms import ReplyForm, ReviewForm
 from registry.cells.lines import PlacedComment, SheetLine
 from registry.cells.states import SEE_COMMENTS, Comment
-from web import page_versions
+from web import menu_counts, page_versions
 from web.editing import ServiceFormView
 from web.routes import Route
 
@@ -180,6 +180,7 @@ class ReviewView(ServiceFormView):
         if button != "return":
             return go_to(self.request, self._next_place())
         keep_typed(self.request.session, self.step_url, {})
+        menu_counts.settle(self.request)
         messages.success(self.request, self.returned_message)
         return go_to(self.request, self.get_back_url())
 

@@ -1,14 +1,15 @@
 """The one comparison of two texts, for sheets, papers and histories (domain.md §3.9).
 
-Lists are compared item by item, without their numbers and also when an item moved; prose word by word inside the clause
-that changed. A date, a number with its counter or an address part is one word, so that no mark stands on a lone digit
-of 「令和4年6月」 or between a character and the sign that belongs to it.
+Lists are compared item by item, without their numbers; prose word by word inside the clause that changed. Whatever has
+moved is marked, except in one plain list. A date, a number with its counter or an address part is one word, so that no
+mark stands on a lone digit of 「令和4年6月」 or between a character and the sign that belongs to it.
 Words that were taken out leave no mark on paper.
 """
 
 import re
 from collections import Counter
 from collections.abc import Iterator, Sequence
+from contextvars import ContextVar
 from difflib import SequenceMatcher
 from itertools import groupby, pairwise, product
 from typing import NamedTuple
@@ -16,6 +17,8 @@ from typing import NamedTuple
 from django.utils.html import escape
 from django.utils.safestring import SafeString, mark_safe
 
+from printing import groups
+from printing.groups import NUMBER, Group, Pair, shape
 from printing.item_numbers import item_numbers
 
 
@@ -52,13 +55,11 @@ _WORDS = re.compile(
 _WIDE_NUMBER = re.compile(r"[０-９][０-９，．－]{0,14}[０-９]")
 _CLAUSE_TO_SPLIT = 8  # a changed phrase longer than this is searched for the words that changed
 _BRIDGE = 2  # an unchanged word this short between two changed ones is marked with them
-_HEADING = re.compile(r"\n\s*([【＜])$")
-_Group = tuple[str, str]
-_NO_GROUP: _Group = ("", "")
+_END = re.compile("[。\n]")
 _ITEM = 2  # in prose, a phrase this long that stood elsewhere in the baseline has moved
-_NUMBER = re.compile(r"[（(]?\d+[)）.．]?|[⑴-⒇①-⑳]")  # inside a separator
-_Pair = tuple[str, str]  # a phrase, and the separators behind it
-_Key = tuple[_Group, str]
+_Key = tuple[Group, str]
+# Set while the packet of a meeting is reprinted that was held when moved phrases had no mark in any text.
+IGNORES_MOVES: ContextVar[bool] = ContextVar("ignores_moves", default=False)
 
 
 def runs(text: str, baseline: str | None) -> list[Run]:
@@ -110,9 +111,9 @@ def _escaped(text: str) -> str:
     return _WIDE_NUMBER.sub(r'<span class="number">\g<0></span>', escape(text))
 
 
-def _cut(text: str, numbers: Sequence[tuple[int, int]] = ()) -> list[_Pair]:
+def _cut(text: str, numbers: Sequence[tuple[int, int]] = ()) -> list[Pair]:
     """The `numbers` of items join the separators before them."""
-    pairs: list[_Pair] = []
+    pairs: list[Pair] = []
     position = 0
     for start, end in [*numbers, (len(text), len(text))]:
         pairs += [pair for pair in _PHRASES.findall(text[position:start]) if pair != ("", "")]
@@ -123,10 +124,10 @@ def _cut(text: str, numbers: Sequence[tuple[int, int]] = ()) -> list[_Pair]:
     return pairs
 
 
-def _cut_both(text: str, baseline: str) -> tuple[list[_Pair], list[_Pair]]:
+def _cut_both(text: str, baseline: str) -> tuple[list[Pair], list[Pair]]:
     """A list that has lost an item may keep its old numbers, which then match only as parts of their items."""
 
-    def distance(cuts: tuple[list[_Pair], ...]) -> int:
+    def distance(cuts: tuple[list[Pair], ...]) -> int:
         new, old = (Counter(phrase for phrase, _ in pairs if phrase) for pairs in cuts)
         return (new - old).total() + (old - new).total()
 
@@ -134,32 +135,58 @@ def _cut_both(text: str, baseline: str) -> tuple[list[_Pair], list[_Pair]]:
     return min(product(new_cuts, old_cuts), key=distance)
 
 
-def _compare_phrases(new: list[_Pair], old: list[_Pair], by_item: bool) -> Iterator[Run]:
-    """Phrase by phrase; the separators between them never count, so that an item moves through a list as one.
-
-    It does not move out of its group: what the ward used to receive and now sends has changed.
-    """
-    new_groups, old_groups = _groups(new), _groups(old)
-    both = set(new_groups) & set(old_groups)
-    # A group that only one text has (its heading was reworded) is no group: its items are compared as they stand.
-    new_keys, old_keys = (
-        [(group if group in both else _NO_GROUP, phrase) for group, (phrase, _) in zip(groups, pairs, strict=True)]
-        for groups, pairs in ((new_groups, new), (old_groups, old))
-    )
+def _compare_phrases(new: list[Pair], old: list[Pair], by_item: bool) -> list[Run]:
+    """Phrase by phrase. Only in a plain list does an item move without a mark."""
+    ignores_order = IGNORES_MOVES.get() or (groups.is_plain_list(new) and groups.is_plain_list(old))
+    new_keys = _keys(new, old, ignores_order)
+    old_keys = _keys(old, new, ignores_order)
     opcodes = SequenceMatcher(None, old_keys, new_keys, autojunk=False).get_opcodes()
     places = [opcode for opcode in opcodes if opcode[0] != "equal"]
     shortest = 1 if by_item else _ITEM
     gone = Counter(key for _, start, end, _, _ in places for key in old_keys[start:end] if len(key[1]) >= shortest)
     come = Counter(key for _, _, _, start, end in places for key in new_keys[start:end] if len(key[1]) >= shortest)
+    moved = set()
+    if not ignores_order:
+        moved = {phrase for _, phrase in gone} & {phrase for _, phrase in come}
+        gone.clear()
+        come.clear()
+    pieces: list[Run] = []
     for tag, old_from, old_to, new_from, new_to in opcodes:
         if tag == "equal":
-            yield from (Run(phrase + separator, False) for phrase, separator in new[new_from:new_to])
+            pieces += _kept(new[new_from:new_to], old[old_from:old_to], ignores_order)
             continue
         left = [old[at] for at in range(old_from, old_to) if not _has_moved(old_keys[at], come)]
         here = [(_has_moved(new_keys[at], gone), new[at]) for at in range(new_from, new_to)]
-        if left and old_from and 0 < new_from == len(new):  # the comma before it went with it
-            yield Run(_NUMBER.sub("", old[old_from - 1][1]).removeprefix(new[-1][1]), False, is_gone=True)
-        yield from _replaced(here, left, "" if by_item else _block(old[old_from:old_to])[0])
+        if left and not here and pieces and shape(old[old_from - 1][1]) != shape(pieces[-1].text):
+            pieces += _gone_from_end(left, old[old_from - 1][1], pieces.pop())
+            continue
+        # Compared word by word, a phrase that has only moved would have no mark.
+        is_whole = by_item or any(phrase in moved for _, (phrase, _) in here)
+        pieces += _replaced(here, left, "" if is_whole else _block(old[old_from:old_to])[0])
+    return pieces
+
+
+def _keys(pairs: list[Pair], other: list[Pair], ignores_order: bool) -> list[_Key]:
+    """Pair each phrase with its group. A heading that only one text has was reworded, and names no group."""
+    shared = set(groups.headings(other))
+    found = [heading if heading in shared else ("", "") for heading in groups.headings(pairs)]
+    if not ignores_order:
+        found = [heading + owner for heading, owner in zip(found, groups.owners(pairs, other), strict=True)]
+    return [(group, phrase) for group, (phrase, _) in zip(found, pairs, strict=True)]
+
+
+def _kept(new: list[Pair], old: list[Pair], ignores_order: bool) -> Iterator[Run]:
+    """Yield phrases that both texts have in this order. One that is now in another line or sentence has changed."""
+    shift = 0
+    for (phrase, separator), (_, former) in zip(new, old, strict=True):
+        has_changed = bool(shift) and not ignores_order
+        if has_changed:
+            yield Run(phrase, True, is_gone=True)
+        yield Run(phrase, has_changed)
+        yield Run(separator, False)
+        ends_now = bool(_END.search(shape(separator)))
+        ended = bool(_END.search(shape(former)))
+        shift = 0 if ends_now and ended else shift + ends_now - ended
 
 
 def _has_moved(key: _Key, elsewhere: Counter[_Key]) -> bool:
@@ -168,22 +195,18 @@ def _has_moved(key: _Key, elsewhere: Counter[_Key]) -> bool:
     return elsewhere[key] >= 0
 
 
-def _groups(pairs: list[tuple[str, str]]) -> list[_Group]:
-    """By phrase the headings above it: ＜現行の業務＞ and in it 【区が送信する項目】, each at the start of a line."""
-    found: list[_Group] = []
-    upper, lower, before = "", "", "\n"
-    for phrase, separator in pairs:
-        if heading := _HEADING.search(before):
-            if heading[1] == "＜" and separator.startswith("＞"):
-                upper, lower = phrase, ""
-            elif heading[1] == "【" and separator.startswith("】"):
-                lower = phrase
-        found.append((upper, lower))
-        before = separator if phrase else before + separator  # no phrase: the text begins with a separator
-    return found
+def _gone_from_end(left: list[Pair], comma: str, closing: Run) -> list[Run]:
+    """The last items of a group went with the `comma` before them, and stood before the group's `closing`."""
+    text, end = _block([(phrase, NUMBER.sub("", separator)) for phrase, separator in left if phrase])
+    return [
+        Run(NUMBER.sub("", comma), False, is_gone=True),
+        Run(text, True, is_gone=True),
+        Run(end.removesuffix(NUMBER.sub("", closing.text)), False, is_gone=True),
+        closing,
+    ]
 
 
-def _replaced(here: list[tuple[bool, _Pair]], left: list[_Pair], clause: str) -> Iterator[Run]:
+def _replaced(here: list[tuple[bool, Pair]], left: list[Pair], clause: str) -> Iterator[Run]:
     """The phrases of one changed place, each with whether it only moved here, and those that have `left` the text.
 
     A long new phrase is compared word by word with the `clause` that stood in its place.
@@ -191,7 +214,7 @@ def _replaced(here: list[tuple[bool, _Pair]], left: list[_Pair], clause: str) ->
     blocks = [(moved, *_block([pair for _, pair in run])) for moved, run in groupby(here, key=lambda item: item[0])]
     reworded = [text for moved, text, _ in blocks if clause and not moved and len(text) > _CLAUSE_TO_SPLIT]
     if not reworded:
-        text, end = _block([(phrase, _NUMBER.sub("", separator)) for phrase, separator in left if phrase])
+        text, end = _block([(phrase, NUMBER.sub("", separator)) for phrase, separator in left if phrase])
         yield Run(text, True, is_gone=True)
         yield Run(end if not blocks or blocks[0][0] else "", False, is_gone=True)
     for moved, text, end in blocks:

@@ -80,6 +80,8 @@ def _pieces(edit: _Edit) -> Iterator[Piece]:
 
 
 def _shared_word(first: str, second: str) -> str:
+    if first == second:  # it has moved to another group
+        return ""
     shared = commonprefix([first, second])  # noqa: RUF071  (letters, not a path)
     return shared if len(shared) >= _SHORTEST_WORD and _KANJI.fullmatch(first + second) else ""
 

@@ -8,9 +8,11 @@ from django.apps import apps
 from django.db.models import Min, Model
 from django.utils import timezone
 
+from common.contexts import set_to
 from councils.models import AgendaItem, Amendment, Body, ComparedProvision, Meeting, MeetingPaper, MeetingStatus
 from history.past import tables_at
 from organization.models import Department
+from printing.marks import IGNORES_MOVES
 
 OVER = (MeetingStatus.CLOSED, MeetingStatus.CANCELLED)
 
@@ -54,5 +56,5 @@ def as_held(meeting: Meeting) -> Iterator[Meeting]:
         return
     sources: list[type[Model]] = [Department, Body, Amendment, ComparedProvision]
     sources += apps.get_app_config("records").get_models()
-    with tables_at(moment, sources, subject=meeting):
+    with tables_at(moment, sources, subject=meeting), set_to(IGNORES_MOVES, not meeting.marks_moves):
         yield Meeting.objects.select_related("body", "term").get(pk=meeting.pk)

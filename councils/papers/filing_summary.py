@@ -7,7 +7,7 @@ from django.db.models import TextField
 from common.wareki import format_date
 from councils.agenda.agenda import fullwidth
 from councils.models import MeetingPaper
-from printing.marks import added_items, removed_items
+from printing.marks import IGNORES_MOVES, added_items, removed_items
 from records.models import RecordVersion
 from records.models.grounds import SensitiveData
 from records.papers.changed_sheets import reason_of
@@ -81,7 +81,16 @@ def _changed_items(before: RecordVersion, record: RecordVersion) -> Iterator[tup
         elif type(record._meta.get_field(name)) is TextField:
             text = text_of(record, name)
             former = text_of(before, name)
-            yield kind.label_of(name), added_items(text, former), removed_items(text, former)
+            added = added_items(text, former)
+            removed = removed_items(text, former)
+            yield kind.label_of(name), _with_moves(added, removed), _with_moves(removed, added)
+
+
+def _with_moves(items: list[str], opposite: list[str]) -> list[str]:
+    """An item that was both added and removed stands in another place now."""
+    if IGNORES_MOVES.get():
+        return items
+    return [f"{item}（記載箇所の移動）" if item in opposite else item for item in items]
 
 
 def _new_companies(record: RecordVersion, other: RecordVersion, name: str) -> list[str]:

@@ -115,6 +115,23 @@ def test_a_change_lists_what_no_sheet_marks_but_not_in_a_paper_of_an_earlier_rel
     assert summary_text(paper).splitlines() == [*present[:-4], "※変更箇所は、外部委託記録票に太字と下線で示します。"]
 
 
+def test_a_moved_item_is_listed_and_marked_but_not_in_the_packet_of_a_meeting_of_an_earlier_release(meeting):
+    period = {"period_from": "R9.4.1", "period_to": "R10.3.31", "continues_from": ""}
+    before = "児童（氏名、住所、病歴）、保護者（氏名、続柄）"
+    proposal = accepted_under_the_act(draft(OUTSOURCING, items=before, **period))
+    asked = {"title": "項目の変更", "reason": REASON, "starts_on": date(2027, 4, 1)}
+    change = revise_record(the_record(proposal), **asked, token=token(), actor=person(Role.CLERK, proposal.department))
+    edited(the_record(change), items="児童（氏名、住所）、保護者（氏名、続柄、病歴）")
+    record_outcome(listed(meeting, accepted_under_the_act(change)), result=Result.REPORTED, actor=SYSTEM)
+    held = adjourned(meeting)
+    assert "に追加：病歴（記載箇所の移動）" in pages(held)[1]
+    assert "病歴" in bold_words(packet(held), page=3)
+
+    held.marks_moves = False
+    assert "病歴" not in pages(held)[1]
+    assert "病歴" not in bold_words(packet(held), page=3)
+
+
 def test_a_change_names_the_companies_that_join_or_leave(meeting):
     staying = {"name": "見本印刷", "work": "印刷", "permitted_on": ""}
     leaving = {"name": "見本封入", "work": "封入", "permitted_on": ""}

@@ -92,7 +92,7 @@ SECRETARIAT = "the secretariat's own record"
 MEETING = Fields(
     shown="number held_on starts_at place is_public",
     left_out={
-        "it is known only afterwards": "ends_at observers lacked_quorum cancel_reason",
+        "it is known only afterwards": "ends_at observers lacked_quorum cancel_reason marks_moves",
         SECRETARIAT: "closed_ground papers_due_on agenda_lock convened_on",
         "the notice of a written meeting states it": "replies_due_on",
     },

@@ -248,6 +248,7 @@ def open_meeting(meeting: Meeting, *, actor: Actor) -> Meeting:
     if meeting.starts_at is None and now.date() == meeting.held_on and not meeting.is_written:
         meeting.starts_at = now.time()
     meeting.status = MeetingStatus.OPEN
+    meeting.marks_moves = True
     return save_meeting(meeting, actor, "open_meeting")
 
 
@@ -305,6 +306,7 @@ def abandon_meeting(meeting: Meeting, *, actor: Actor) -> Meeting:
     outcomes.carry_over(meeting, phrase=f"流会のため{outcomes.CARRIED}", actor=actor, action=action)
     headings = headings_of(meeting)
     meeting.status, meeting.lacked_quorum = MeetingStatus.CLOSED, True
+    meeting.marks_moves = True
     save_meeting(meeting, actor, action)
     update_headings(meeting, headings, actor=actor, action=action)
     return meeting

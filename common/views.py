@@ -12,6 +12,7 @@ from django.utils import timezone
 from django.utils.http import content_disposition_header
 from django_htmx.http import HttpResponseClientRedirect
 
+from common.file_names import safe_name
 from common.formfields import WholeDateField
 from common.wareki import format_date
 
@@ -54,7 +55,8 @@ def url_with(query: QueryDict, **changed: object) -> str:
 
 def download(content: bytes, name: str, content_type: str) -> HttpResponse:
     """A file to be saved, which no cache keeps."""
-    headers = {"Content-Disposition": content_disposition_header(True, name), "Cache-Control": "private, no-store"}
+    disposition = content_disposition_header(True, safe_name(name))
+    headers = {"Content-Disposition": disposition, "Cache-Control": "private, no-store"}
     return HttpResponse(content, content_type=content_type, headers=headers)
 
 

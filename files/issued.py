@@ -16,6 +16,7 @@ from django.db.models import QuerySet
 
 from common import failures, municipality
 from common.contexts import set_to
+from common.file_names import safe_name
 from files import purposes, sealing, services
 from files.errors import ContentChanged
 from files.kinds import MEGABYTE, FileType
@@ -194,7 +195,7 @@ def _store(paper: KeptPaper, pdf: bytes, *, has_substitutes: bool, sealed_for: s
     if paper.file is not None:
         return paper
     content, purpose = (sealing.seal(pdf, paper.key), sealed_for) if paper.key else (pdf, PLAIN)
-    name = services.plain_name(f"{paper.title.replace('/', '／')}.pdf")
+    name = services.plain_name(safe_name(f"{paper.title}.pdf"))
     paper.file = services.put(name, content, kind=FileType.PDF, is_active=False, actor=SYSTEM, purpose=purpose)
     return paper.store_as(SYSTEM, action=ACTION, digest=_digest(pdf, paper.key), has_substitutes=has_substitutes)
 

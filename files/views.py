@@ -5,6 +5,7 @@ from django.shortcuts import get_object_or_404
 from django.views.decorators.cache import cache_control
 from django.views.decorators.http import require_GET
 
+from common.file_names import safe_name
 from files import purposes, services
 from files.gate.originals import open_for
 from files.kinds import MEDIA_TYPES, SHOWN, FileType
@@ -27,7 +28,7 @@ def download_file(request: HttpRequest, pk: int) -> FileResponse:
     harmless = kind in SHOWN and not stored.is_active and purposes.get(stored.purpose).shown
     shown = harmless and request.GET.get("download") != "1"
     name, content = open_for(request.user, stored)
-    response = FileResponse(content, as_attachment=not shown, filename=name, content_type=MEDIA_TYPES[kind])
+    response = FileResponse(content, as_attachment=not shown, filename=safe_name(name), content_type=MEDIA_TYPES[kind])
     response.headers["X-Content-Type-Options"] = "nosniff"
     if kind != FileType.PDF or not shown:  # the browsers' viewers of PDF do not run in a sandbox
         response.headers["Content-Security-Policy"] = SANDBOX

@@ -5,7 +5,9 @@ from typing import Any
 
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import render
+from django.utils.http import content_disposition_header
 
+from common.file_names import safe_name
 from printing.errors import MissingGlyphs
 
 
@@ -23,6 +25,5 @@ def answer_pdf(
         again["allow_missing"] = "1"
         context = {"record": record, "missing": refusal.missing, "back": back, "again": again.urlencode()}
         return render(request, "printing/missing_glyphs.html", context, status=422)
-    response = HttpResponse(pdf, content_type="application/pdf")
-    response.headers["Content-Disposition"] = f'inline; filename="{name}.pdf"'
-    return response
+    disposition = content_disposition_header(False, safe_name(f"{name}.pdf"))
+    return HttpResponse(pdf, content_type="application/pdf", headers={"Content-Disposition": disposition})

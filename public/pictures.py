@@ -27,10 +27,10 @@ from reports.provenance import MARK_KEYS, detail_mark, marked, printed_mark, sec
 from reports.trends import FIGURES
 
 
-def pictures(report: AnnualReport, known: Setting, *, merges_organs: bool = False) -> list[Picture]:
+def pictures(report: AnnualReport, known: Setting) -> list[Picture]:
     """What the report said when it was issued, and the published registers on the last day of its year."""
     said = told(report)
-    return [_stocks(said), *_organs(report, known, merges_organs), *_days(said), *_incidents(said)]
+    return [_stocks(said), *_organs(report, known), *_days(said), *_incidents(said)]
 
 
 def _stocks(said: Mapping[str, Any]) -> Picture:
@@ -40,7 +40,7 @@ def _stocks(said: Mapping[str, Any]) -> Picture:
     return Picture("stocks", "登録と記録", what, ["件数"], lines, adds_up=False)
 
 
-def _organs(report: AnnualReport, known: Setting, merges_organs: bool) -> Iterator[Picture]:
+def _organs(report: AnnualReport, known: Setting) -> Iterator[Picture]:
     """公表している帳簿 by 実施機関, as its lists show that day; none where nothing was published then."""
     day = fiscal_year.last_day(report.fiscal_year)
     found = {register: register.organs(register.rows(known, day), known) for register in open_today(known)}
@@ -49,10 +49,7 @@ def _organs(report: AnnualReport, known: Setting, merges_organs: bool) -> Iterat
         return
 
     # A file names its 実施機関 as 練馬区長, and an activity as the chart of departments does: 区長.
-    # Programs find a row of the CSV or JSON by that name, so only the page merges them.
-    organ_of = {name: name for counts in counted.values() for name in counts}
-    if merges_organs:
-        organ_of = {name: name and organ_key(name) for name in organ_of}
+    organ_of = {name: name and organ_key(name) for counts in counted.values() for name in counts}
 
     def cell(register: Register, organ: str) -> Cell:
         names = [name for name in counted[register] if organ_of[name] == organ] or [organ]
@@ -101,7 +98,7 @@ def report_pictures(request: HttpRequest, year: int) -> HttpResponse:
     context = {
         "current": "reports",
         "report": report,
-        "pictures": pictures(report, known, merges_organs=True),
+        "pictures": pictures(report, known),
         "others": issued_reports(known).exclude(pk=report.pk).defer("printed"),
     }
     return show(request, "report_pictures", known, context)

@@ -47,14 +47,13 @@ class TestAnIssuedReport:
         for text in (client.get(PAGE).text, text_of(client.get(PDF).content).replace("\n", "")):
             assert ("登録数は1件である" in text, text.count("検証用ハッシュ値です")) == (True, 1)
 
-    def test_an_organ_has_one_line_on_the_page_and_its_released_names_in_the_files(self, client):
+    def test_an_organ_has_one_line_on_the_page_and_in_the_files(self, client):
         public_policy(publishes_reports=True)
         published(counted(registered_file(DepartmentFactory(), organ_name="練馬区長"), "5,000人"))
         found = {picture["label"]: picture["rows"] for picture in client.get(JSON).json()["pictures"]}
-        assert found["公表している帳簿"] == [
-            {"label": "区長", "values": [0, 1]},
-            {"label": "練馬区長", "values": [1, 0]},
-        ]
+        assert found["公表している帳簿"] == [{"label": "練馬区長", "values": [1, 1]}]
+        lines = [line for line in client.get(CSV).content.decode().splitlines() if "区長" in line]
+        assert [("練馬区長" in line, line.endswith(",1")) for line in lines] == [(True, True), (True, True)]
         (line,) = client.get(PICTURES).context["pictures"][1].lines
         assert (line.label, [cell.number for cell in line.cells]) == ("練馬区長", [1, 1])
         assert all(f"organ={quote(name)}" in client.get(PICTURES).text for name in ("区長", "練馬区長"))

@@ -7,8 +7,17 @@ from common import scratch
 from common.tables.shapes import TableError
 from files.errors import FileRefused
 from files.gate import pdf_pages, workbooks
-from files.gate.findings import DOUBTFUL_LAYER, NEVER_PASSED, UNEXAMINED, UNREAD_WORKBOOK, Concealed, Result
+from files.gate.findings import (
+    DOUBTFUL_LAYER,
+    NEVER_PASSED,
+    UNEXAMINED,
+    UNREAD_WORKBOOK,
+    Concealed,
+    Result,
+    picture_pages,
+)
 from files.gate.pdf_copies import make_copy
+from files.gate.pdf_fonts import untrimmable_pages
 from files.kinds import FileType
 from files.redaction.apart import apart
 from files.redaction.examination import UNREADABLE
@@ -47,6 +56,8 @@ def _examine_pdf(name: str, content: bytes, folder: Path) -> Result:
     if not findings:
         return Result([])
     try:
+        if UNEXAMINED not in findings:
+            findings += untrimmable_pages(shown.content, picture_pages(findings))
         return Result(findings, make_copy(name, content, shown.content, findings, folder))
     except FileRefused as refusal:
         return Result(findings, copy_refusal=str(refusal))

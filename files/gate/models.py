@@ -6,7 +6,7 @@ from common.validators import reason_text
 from files.gate.findings import NEVER_PASSED, Concealed, Concealment
 from history.models import TrackedModel
 
-EDITION = 3  # of the examination. Raising it has every stored file examined again (verdicts.py).
+EDITION = 4  # of the examination. Raising it has every stored file examined again (verdicts.py).
 
 
 class Clearance(models.TextChoices):

@@ -6,10 +6,11 @@ Many programs number a font's glyphs in the order of their first use, so the fon
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
 from difflib import SequenceMatcher
+from io import BytesIO
 
 import pikepdf
 
-from files.gate.findings import SPELLING_FONT, Concealed, Concealment, on_page
+from files.gate.findings import SPELLING_FONT, UNTRIMMED_FONT, Concealed, Concealment, on_page
 from files.gate.pdf_subsets import subset
 from files.redaction import objects
 from files.redaction.glyphs import UNKNOWN, Font, font_key
@@ -19,13 +20,31 @@ _REACH = 3  # letters that a font skips because it has them already
 
 
 def trim_fonts(copy: pikepdf.Pdf) -> None:
-    """Take out of each font what the pages do not draw."""
+    """Take out of each font what the pages do not draw. Raises ValueError if one keeps anything else."""
     fonts: dict[object, Font] = {}
     for page in copy.pages:
         Painting.of(page, copy, fonts)
     specs = [(spec, fonts.get(font_key(spec))) for spec in objects.dictionaries(copy) if _is_font(spec)]
     for spec, font in specs:
-        subset(copy, spec, font.letters(font.drawn) if font else {})
+        if not subset(copy, spec, font.letters(font.drawn) if font else {}):
+            raise ValueError("a font cannot be trimmed")
+
+
+def untrimmable_pages(shown: bytes, pictures: Sequence[int]) -> list[Concealed]:
+    """Return the pages, other than `pictures`, that draw with a font that `trim_fonts` could not trim."""
+    fonts: dict[object, Font] = {}
+    users: dict[Font, dict[int, set[int]]] = defaultdict(lambda: defaultdict(set))
+    numbers: set[int] = set()
+    with pikepdf.open(BytesIO(shown)) as pdf:
+        for number, page in enumerate(pdf.pages, 1):
+            if number not in pictures:
+                Painting.of(page, pdf, fonts)
+                for font, code in _take_drawn(fonts):
+                    users[font][code].add(number)
+        for font, pages_by_code in users.items():
+            if not subset(pdf, font.spec, font.letters(pages_by_code)):
+                numbers.update(*pages_by_code.values())
+    return [on_page(Concealment.IN_PAGE, UNTRIMMED_FONT, number) for number in sorted(numbers)]
 
 
 def _is_font(item: pikepdf.Object) -> bool:
@@ -37,7 +56,7 @@ def find(
 ) -> Iterator[Concealed]:
     """Find the fonts that spell concealed text, and the pages whose own glyphs do so even in a trimmed font.
 
-    `drawn` has the pages as they are shown, and is changed. `seen` is the text that one reads on each.
+    `drawn` has the pages as they are shown. `seen` is the text that one reads on each.
     `pictures` and `layered` number the pages that become pictures, and those that have lost a hidden layer.
     """
     kept = [page.obj.Resources for number, page in enumerate(drawn.pages, 1) if number not in pictures]
@@ -61,7 +80,7 @@ def find(
         starts = _spelling_codes(font, concealed)
         if starts and (users[font] or font.spec.objgen in shared):
             yield Concealed(Concealment.UNDRAWN, SPELLING_FONT)
-            for number in _betraying_pages(drawn, font, starts, users[font]):
+            for number in _betraying_pages(starts, users[font]):
                 yield on_page(Concealment.IN_PAGE, SPELLING_FONT, number)
 
 
@@ -93,8 +112,6 @@ def _spelling_codes(font: Font, concealed: set[str]) -> list[int]:
     return [code for code, pair in pairs.items() if pair in concealed and ord(pair[1]) - ord(pair[0]) != 1]
 
 
-def _betraying_pages(drawn: pikepdf.Pdf, font: Font, starts: list[int], users: dict[int, set[int]]) -> list[int]:
-    if not subset(drawn, font.spec, font.letters(users)):
-        return sorted(set().union(*users.values()))
+def _betraying_pages(starts: list[int], users: dict[int, set[int]]) -> list[int]:
     # A pair is gone with either of its letters.
     return sorted(set().union(*(min(users[code], users[code + 1], key=len) for code in starts)))

@@ -13,6 +13,8 @@ logging.getLogger("fontTools").setLevel(logging.ERROR)
 _PROGRAMS = frozenset({"/FontFile", "/FontFile2", "/FontFile3"})
 _DRAWING_TABLES = {"GlyphOrder", "head", "hhea", "hmtx", "maxp", "loca", "glyf", "cvt ", "fpgm", "prep", "OS/2", "name"}
 _SYMBOL_CMAPS = {(1, 0), (3, 0)}
+_UNICODE_CMAPS = {(0, 3), (3, 1)}
+_ASCII = range(0x20, 0x7F)
 _SYMBOL_OFFSETS = (0, 0xF000, 0xF100, 0xF200)
 _CMAP = """/CIDInit /ProcSet findresource begin 12 dict begin begincmap
 /CIDSystemInfo << /Registry (Adobe) /Ordering (UCS) /Supplement 0 >> def
@@ -23,7 +25,11 @@ _BLOCK = 100  # the most entries that the format allows
 
 
 def subset(pdf: pikepdf.Pdf, spec: Object, letters: Mapping[int, str]) -> bool:
-    """Keep the codes of `letters`, and say whether the glyphs of the others are gone too."""
+    """Keep the codes of `letters`, and say whether nothing is left of the others.
+
+    That is known of a font that draws nothing, of one that is not embedded and has a standard encoding, and of the
+    TrueType fonts of `_trim_program`.
+    """
     is_composite = "/DescendantFonts" in spec
     # Under another encoding, the table and `letters` do not have the same codes.
     has_own_codes = not is_composite or spec.get("/Encoding") in ("/Identity-H", "/Identity-V")
@@ -41,13 +47,15 @@ def subset(pdf: pikepdf.Pdf, spec: Object, letters: Mapping[int, str]) -> bool:
         font.FontDescriptor = pdf.make_indirect(Dictionary(entries))
     if not letters:
         _empty(font)
+        if isinstance(spec.get("/Encoding"), pikepdf.Stream):
+            spec.Encoding = pikepdf.Name("/Identity-H")
         return True
-    if _PROGRAMS.isdisjoint(font.get("/FontDescriptor", Dictionary()).keys()):
-        return not isinstance(font.get("/Encoding"), Dictionary)  # which names each glyph
-    if not (has_own_codes and _trim_program(pdf, font, letters)):
-        return False
+    if font.get("/Subtype") == "/Type3" or not isinstance(spec.get("/Encoding"), pikepdf.Name | None):
+        return False  # an encoding of its own lists the glyphs
     _trim_widths(font, letters)
-    return True
+    if _PROGRAMS.isdisjoint(font.get("/FontDescriptor", Dictionary()).keys()):
+        return not isinstance(font.get("/CIDToGIDMap"), pikepdf.Stream)
+    return has_own_codes and _trim_program(pdf, font, letters)
 
 
 def _to_unicode(letters: Mapping[int, str], digits: int) -> bytes:
@@ -63,7 +71,7 @@ def _to_unicode(letters: Mapping[int, str], digits: int) -> bytes:
 
 def _empty(font: Object) -> None:
     for part in (font, font.get("/FontDescriptor", Dictionary())):
-        for key in (_PROGRAMS | {"/W", "/W2", "/CIDToGIDMap"}) & part.keys():
+        for key in (_PROGRAMS | {"/W", "/W2", "/CIDToGIDMap", "/Resources"}) & part.keys():
             del part[key]
     _trim_widths(font, ())
     if isinstance(font.get("/Encoding"), Dictionary):
@@ -77,31 +85,43 @@ def _trim_widths(font: Object, codes: Collection[int]) -> None:
     if "/Widths" in font:
         widths = enumerate(font.Widths.as_list(), int(font.get("/FirstChar", 0)))
         font.Widths = [width if code in codes else 0 for code, width in widths]
-    if "/W" not in font:
-        return
+    if "/W" in font:
+        font.W = _metrics_of(codes, font.W, 1)
+    if "/W2" in font:
+        font.W2 = _metrics_of(codes, font.W2, 3)
+
+
+def _metrics_of(codes: Collection[int], table: Object, size: int) -> list[object]:
+    """Return the entries of `codes` in a table that has `size` numbers for a glyph."""
     kept: list[object] = []
-    entries = iter(font.W.as_list())
+    entries = iter(table.as_list())
     for first in entries:
         following = next(entries)
         if isinstance(following, pikepdf.Array):
-            run = dict(enumerate(following.as_list(), int(first)))
+            numbers = list(following.as_list())
+            run = {int(first) + start // size: numbers[start : start + size] for start in range(0, len(numbers), size)}
         else:
-            run = dict.fromkeys((code for code in codes if int(first) <= code <= int(following)), next(entries))
+            shared = [next(entries) for _ in range(size)]
+            run = {code: shared for code in codes if int(first) <= code <= int(following)}
         for code in sorted(run.keys() & codes):
-            kept += [code, [run[code]]]
-    font.W = kept
+            kept += [code, run[code]]
+    return kept
 
 
 def _trim_program(pdf: pikepdf.Pdf, font: Object, codes: Collection[int]) -> bool:
     """Only TrueType is understood, and only where a code leads straight to its glyph."""
-    if "/FontFile2" not in font.FontDescriptor or "/Encoding" in font:
+    if _PROGRAMS & font.FontDescriptor.keys() != {"/FontFile2"}:
+        return False
+    # Word sets Latin letters so. For ASCII, this encoding, Unicode and the Macintosh's have the same codes.
+    is_ascii = font.get("/Encoding") == "/WinAnsiEncoding" and all(code in _ASCII for code in codes)
+    if "/Encoding" in font and not is_ascii:
         return False
     output = BytesIO()
     try:
         program = TTFont(BytesIO(font.FontDescriptor.FontFile2.read_bytes()), recalcBBoxes=False, recalcTimestamp=False)
         program.setGlyphOrder([str(number) for number in range(program["maxp"].numGlyphs)])
         is_simple = font.Subtype == "/TrueType"
-        numbers = _trim_cmap(program, codes) if is_simple else _glyph_numbers(font, codes)
+        numbers = _trim_cmap(program, codes, is_ascii) if is_simple else _glyph_numbers(font, codes)
         _blank_others(program, {"0", *map(str, numbers.values())})
         for tag in set(program.keys()) - _DRAWING_TABLES - ({"cmap"} if is_simple else set()):
             del program[tag]
@@ -121,13 +141,16 @@ def _glyph_numbers(font: Object, codes: Collection[int]) -> dict[int, int]:
     return {code: int.from_bytes(table[2 * code : 2 * code + 2]) for code in codes}
 
 
-def _trim_cmap(program: TTFont, codes: Collection[int]) -> dict[int, int]:
+def _trim_cmap(program: TTFont, codes: Collection[int], is_ascii: bool) -> dict[int, int]:
+    known = _SYMBOL_CMAPS | _UNICODE_CMAPS if is_ascii else _SYMBOL_CMAPS
     wanted = {offset + code for code in codes for offset in _SYMBOL_OFFSETS}
     tables = program["cmap"].tables
-    if not tables or any((table.platformID, table.platEncID) not in _SYMBOL_CMAPS for table in tables):
+    if not tables or any((table.platformID, table.platEncID) not in known for table in tables):
         raise LookupError("readers choose differently among these tables")
     for table in tables:
         table.cmap = {code: name for code, name in table.cmap.items() if code in wanted}
+    if is_ascii and not set(codes) <= {code for table in tables for code in table.cmap}:
+        raise LookupError("readers would look for the glyph by its name")
     return dict(enumerate(int(name) for table in tables for name in table.cmap.values()))
 
 

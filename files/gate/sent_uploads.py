@@ -8,7 +8,7 @@ from django.utils import timezone
 
 from common.wareki import format_date
 from files import purposes
-from files.gate.findings import DOUBTFUL_LAYER, SPELLING_FONT, Concealed, Concealment
+from files.gate.findings import DOUBTFUL_LAYER, SPELLING_FONT, UNTRIMMED_FONT, Concealed, Concealment
 from files.gate.models import Clearance
 from files.models import ExposureReview, FileInspection, StoredFile
 from history.writing import SYSTEM
@@ -43,8 +43,8 @@ class SentUpload:
 
 
 def _has_left(unknown: Concealed, was_copy: bool) -> bool:
-    """A copy lacked all but these two. To a person who let the file pass, its fonts add nothing."""
-    if unknown.what == SPELLING_FONT:
+    """A copy lacked all but its fonts and a doubtful layer. Fonts add nothing for a person who let the file pass."""
+    if unknown.what in (SPELLING_FONT, UNTRIMMED_FONT):
         return was_copy
     return unknown == DOUBTFUL_LAYER or not was_copy
 

@@ -7,7 +7,7 @@ from django.db.models import Exists, OuterRef
 from django.utils import timezone
 
 from files import services as files
-from files.gate.findings import Result
+from files.gate.findings import UNTRIMMED_FONT, Result
 from files.gate.models import EDITION, Clearance, Interim
 from files.gate.queries import known_inspection
 from files.gate.sent_uploads import add_to_review, all_sent, is_online
@@ -102,9 +102,11 @@ def _renew(inspection: FileInspection, stored: StoredFile, result: Result) -> No
     if stays_held and not result.findings:
         return
     may_stay_online = stored.type == FileType.XLSX and (inspection.stays_online or not inspection.has_findings)
-    news = {str(finding) for finding in set(result.findings) - set(inspection.concealed)}
+    new_findings = set(result.findings) - set(inspection.concealed)
+    news = {str(finding) for finding in new_findings}
     sendings = [sent for sent in all_sent() if _is_same_upload(sent.stored, stored)] if news else []
-    needs_decision = inspection.clearance == Clearance.AS_IS and news and not sendings
+    conceals_more = any(finding.what != UNTRIMMED_FONT for finding in new_findings)
+    needs_decision = inspection.clearance == Clearance.AS_IS and conceals_more and not sendings
     _take_result(inspection, stored, result)
     if needs_decision or inspection.clearance not in inspection.possible_clearances:
         inspection.clearance = ""

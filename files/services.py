@@ -1,8 +1,7 @@
 """ファイルの保管: every write of stored files."""
 
-import unicodedata
 from collections.abc import Iterable, Iterator
-from contextlib import ExitStack, contextmanager
+from contextlib import ExitStack, contextmanager, suppress
 from datetime import datetime, timedelta
 from io import BytesIO
 from typing import IO, NamedTuple
@@ -13,6 +12,7 @@ from django.db.models import Exists, OuterRef, QuerySet
 from django.utils import timezone
 
 from common import failures
+from common.file_names import safe_name
 from files import purposes
 from files.errors import ContentChanged, Discarded
 from files.examining import examine
@@ -26,6 +26,8 @@ from organization.models import User
 
 NAME_LENGTH = 255
 REMOVED_AGAIN = timedelta(days=14)
+UNCLAIMED = "unclaimed"  # the folder of empty markers, one for each content whose row is not committed yet
+LONGEST_TRANSACTION = timedelta(hours=6)
 
 
 @transaction.atomic
@@ -62,6 +64,7 @@ def _write(content: bytes | IO[bytes]) -> StagedContent:
     file = ContentFile(content) if isinstance(content, bytes) else File(content)
     digest = digest_of_file(file)
     size = file.tell()
+    storage().save(f"{UNCLAIMED}/{digest}", ContentFile(b""))
     storage().save(place_of(digest), file)
     return StagedContent(digest, size)
 
@@ -76,7 +79,7 @@ def put(
     purpose: str,
 ) -> StoredFile:
     """As `store`, unexamined: for what was examined, and for what the application made itself."""
-    # Written before the row is there: a content without a row does no harm, a row without its content would.
+    # Written before the row is there: a content without a row is swept, and a row without its content would be lost.
     if not isinstance(content, StagedContent):
         content = _write(content)
     stored = StoredFile(
@@ -89,7 +92,32 @@ def put(
         owner=actor if isinstance(actor, User) else None,
         stored_at=timezone.now(),
     )
-    return stored.store_as(actor, action="store_file")
+    stored.store_as(actor, action="store_file")
+    transaction.on_commit(lambda: storage().delete(f"{UNCLAIMED}/{stored.digest}"), robust=True)
+    return stored
+
+
+def remove_unclaimed(now: datetime) -> None:
+    """Remove the contents whose row was never committed, as when the disk was full.
+
+    Only those that `_write` has marked: a content that merely has no row may belong to a restore or another database.
+    """
+
+    def remove(digest: str) -> None:
+        marker = f"{UNCLAIMED}/{digest}"
+        is_kept = _is_kept(digest)
+        # Read last, because a new upload of the same content renews the marker before it writes.
+        with suppress(FileNotFoundError):
+            if storage().get_modified_time(marker) < now - LONGEST_TRANSACTION:
+                if not is_kept:
+                    storage().delete(place_of(digest))
+                storage().delete(marker)
+
+    try:
+        _, names = storage().listdir(UNCLAIMED)
+    except FileNotFoundError:  # nothing was ever stored
+        return
+    failures.each(names, remove)
 
 
 def require_acceptable(name: str, content: bytes, *, purpose: str) -> None:
@@ -186,8 +214,7 @@ def _discard_copies(gone: list[StoredFile], *, action: str, actor: Actor, at: da
 
 def plain_name(name: str) -> str:
     """The name without folders and without characters that cannot be seen; a long one keeps its end."""
-    last = name.replace("\\", "/").rsplit("/", 1)[-1]
-    seen = "".join(char for char in last if unicodedata.category(char) not in {"Cc", "Cf", "Cs", "Zl", "Zp"}).strip()
+    seen = safe_name(name.replace("\\", "/").rsplit("/", 1)[-1])
     if len(seen) > NAME_LENGTH:
         stem, dot, suffix = seen.rpartition(".")
         room = NAME_LENGTH - len(dot + suffix)
@@ -203,5 +230,10 @@ def _remove_later(gone: Iterable[StoredFile]) -> None:
 
 def _remove_unless_kept(digest: str) -> None:
     """Another row may hold the same content for another purpose."""
-    if not StoredFile.objects.filter(digest=digest, discarded_at=None).exists():
+    if not _is_kept(digest):
         storage().delete(place_of(digest))
+        storage().delete(f"{UNCLAIMED}/{digest}")
+
+
+def _is_kept(digest: str) -> bool:
+    return StoredFile.objects.filter(digest=digest, discarded_at=None).exists()

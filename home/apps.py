@@ -13,7 +13,7 @@ class HomeConfig(AppConfig):
         from dispatches.services.upgrade import register_issued
         from files import private, storage
         from files.gate import exposures
-        from files.services import discard_old_files
+        from files.services import discard_old_files, remove_unclaimed
         from history.rechecks import comparisons as rechecks
         from history.signals import rows_written
         from history.writing import SYSTEM
@@ -32,6 +32,7 @@ class HomeConfig(AppConfig):
         )
         housekeeping.register(private.sweep, "一時ファイルの削除")
         housekeeping.register(storage.sweep_unfinished, "書込みが中断したファイルの削除")
+        housekeeping.register(remove_unclaimed, "保存に失敗したファイルの削除")
         housekeeping.register(services.tidy, "古いログイン情報の削除")
         housekeeping.register(caching.tidy, "古い印刷データの削除")
         housekeeping.register(exposures.queue_review, "配布・公表済みファイルの点検")

@@ -89,8 +89,9 @@ def test_a_content_that_was_changed_or_lost_is_not_handed_out(purpose):
 
 
 def test_what_was_half_written_is_not_there(purpose, monkeypatch):
-    def breaks(*arguments):
-        raise OSError("the disk is full")
+    def breaks(source, target):
+        if services.UNCLAIMED not in str(target):
+            raise OSError("the disk is full")
 
     monkeypatch.setattr("os.replace", breaks)
     content = pdf(lambda made: [made.add_blank_page() for _ in range(3)])

@@ -25,7 +25,7 @@ from disclosures.kinds import RequestKind
 from disclosures.models import DisclosureRequest, Document, OutcomeKind, RequestStatus
 from disclosures.models.requests import DISPOSAL_KIND
 from disclosures.redaction.services.originals import attach_original
-from disposal.services.deciding import seal_of
+from disposal.services.deciding import confirm_disposal, part_of, seal_of
 from disposal.services.drawing_up import draw_up_disposal
 from disposal.services.jobs import start_disposal
 from file_register.kinds import PublicRegister
@@ -144,7 +144,9 @@ def _add_expired_requests(count: int) -> None:
 
 def _start_disposal(ward: rows.BenchWard) -> Job:
     today = timezone.localdate()
-    disposal = draw_up_disposal(on=today, actor=ward.office)
+    disposal = draw_up_disposal(due_on=today, on=today, actor=ward.office)
+    for item in list(disposal.items.unconfirmed().first_of_each_part()):
+        confirm_disposal(item, seen=seal_of(part_of(item)), on=today, actor=ward.office)
     if not disposal.items.due().filter(kind=DISPOSAL_KIND).exists():
         raise RuntimeError("the bench's requests are not on the list")
     head = User.objects.get(assignments__role=Role.HEAD, assignments__department=disposal.department)

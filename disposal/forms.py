@@ -1,7 +1,5 @@
 """廃棄の入力らん."""
 
-from typing import Any
-
 from django import forms
 from django.utils import timezone
 
@@ -14,11 +12,6 @@ class DrawUpForm(CaseForm):
     """廃棄予定一覧の作成."""
 
     due_on = day_box("所管課の確認期限", initial=lambda: timezone.localdate() + TIME_TO_CONFIRM)
-
-    def __init__(self, *args: Any, **kwargs: Any) -> None:
-        super().__init__(*args, **kwargs)
-        # A program written for an earlier release sends no such field.
-        self.fields["due_on"].required = not self.is_bound or "due_on" in self.data
 
 
 class ExtendForm(ReasonForm):

@@ -18,7 +18,7 @@ TIME_TO_CONFIRM = timedelta(days=14)
 
 
 @transaction.atomic
-def draw_up_disposal(*, on: date, actor: User, due_on: date | None = None) -> Disposal:
+def draw_up_disposal(*, due_on: date, on: date, actor: User) -> Disposal:
     """廃棄予定一覧の作成 for the 年度 of `on`; a second click finds the list of the first.
 
     The decision waits for the departments until `due_on`. Raises DuePassed.
@@ -27,7 +27,7 @@ def draw_up_disposal(*, on: date, actor: User, due_on: date | None = None) -> Di
     year = fiscal_year.of(on)
     if (there := Disposal.objects.filter(fiscal_year=year).first()) is not None:
         return there
-    require_due(due_on or on, on)
+    require_due(due_on, on)
     office = rules.charges(actor, "draw_up_disposal")[0].department
     disposal = Disposal(fiscal_year=year, department=office, drawn_up_on=on, due_on=due_on)
     try:

@@ -12,7 +12,6 @@ from complaints import services
 from complaints.models import Complaint, ComplaintLook
 from disposal.models import KindRetention
 from disposal.services.deciding import decide_disposal, seal_of
-from disposal.services.drawing_up import draw_up_disposal
 from disposal.services.extending import extend_retention
 from history import chain
 from history.casekeys import CaseKeyErased
@@ -24,6 +23,7 @@ from notices.models import Notice
 from organization.models import Role
 from records.proposals.services.documents import add_retention
 from tests.complaints.factories import DAY, PERSON, complaint
+from tests.disposal.lists import confirmed_list
 from tests.ending import end_transaction
 from tests.home.dashboards import days_left, tasks
 from tests.incidents.factories import reported
@@ -95,7 +95,7 @@ def test_the_disposal_erases_what_is_closed_and_keeps_number_and_days(client):
     services.look_at_complainant(closed, purpose="回答の連絡", actor=clerk)
     referral = services.refer_complaint(closed, department=office, text="照会の文", due_on=DAY, on=DAY, actor=clerk)
     services.answer_complaint(closed, closed_on=DAY, result="unanswered", answer="", on=DAY, actor=clerk)
-    disposal = draw_up_disposal(on=on, actor=clerk)
+    disposal = confirmed_list(on, clerk)
     item = disposal.items.get()
     with refused(ValidationError, "言い換えて"):
         extend_retention(item, years=1, reason="豊玉さんと係争中", actor=clerk)

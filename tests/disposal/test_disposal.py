@@ -37,6 +37,7 @@ from records.proposals.services.steps import withdraw_proposal
 from records.states import Status
 from tests.audits.factories import settled
 from tests.disclosures.standing import again, closed, row_of
+from tests.disposal.lists import confirmed_list
 from tests.files.conftest import pdf
 from tests.home.dashboards import days_left, tasks
 from tests.organization.factories import DepartmentFactory, person
@@ -116,15 +117,15 @@ class TestWithAFileThatRanOut:
         carry_on(
             change_of(the_record(changed), changed_on="令和5年4月", linked_until=""), Status.DECIDED
         )  # goes on from the first decision
-        disposal = draw_up_disposal(on=ON, actor=clerk)
+        disposal = confirmed_list(ON, clerk)
         assert states(disposal) == {due.pk: ItemStatus.DUE, unfilled.pk: ItemStatus.UNFILLED}
-        assert draw_up_disposal(on=ON, actor=clerk) == disposal
+        assert confirmed_list(ON, clerk) == disposal
         number_proposal(unfilled, document_number="", retention=five, lock=unfilled.lock, actor=SYSTEM)
         assert states(refresh_disposal(disposal, on=ON, actor=clerk)) == dict.fromkeys([due.pk, unfilled.pk], "due")
 
     def test_a_list_of_an_earlier_release_without_a_day_asks_the_office_for_one(self, client, ward):
         clerk, *_ = ward
-        draw_up_disposal(on=ON, actor=clerk)
+        confirmed_list(ON, clerk).store_as(SYSTEM, action="move_disposal_due", reason="以前の版", due_on=None)
         (task,) = tasks(clerk, "disposals_without_due", ON)
         client.force_login(clerk)
         assert client.post(task.step_url, {"due_on": "2099-04-01", "reason": "期限の設定"}).status_code == 303
@@ -202,7 +203,7 @@ class TestWithAFileThatRanOut:
     def test_the_only_officer_decides_with_a_decision_on_paper_which_the_record_names(self, ward):
         choose_one_officer()
         officer = User.objects.get(pk=ward[0].pk)
-        disposal = draw_up_disposal(on=ON, actor=officer)
+        disposal = confirmed_list(ON, officer)
         with refused(PaperApprovalMissing):
             decide(disposal, officer)
         officer.paper_approval = PaperApproval(ON, "総務課長")
@@ -212,7 +213,7 @@ class TestWithAFileThatRanOut:
     def test_nothing_is_destroyed_while_one_document_is_in_use_again(self, ward):
         clerk, head, _, _ = ward
         case = closed(years=5)
-        disposal = draw_up_disposal(on=ON, actor=clerk)
+        disposal = confirmed_list(ON, clerk)
         row_of(case, Appeal, outcome=case.outcomes.get(), filed_on=ON)
         with pytest.raises(InUseAgain, match=f"1件.*「{case.number}.*何も廃棄していません"):
             decide(disposal, head)
@@ -223,7 +224,7 @@ class TestWithAFileThatRanOut:
 
     def test_nothing_is_destroyed_whose_period_was_cleared_after_the_list_was_drawn_up(self, ward):
         clerk, head, _, due = ward
-        disposal = draw_up_disposal(on=ON, actor=clerk)
+        disposal = confirmed_list(ON, clerk)
         number_proposal(due, document_number="", retention=None, lock=due.lock, actor=SYSTEM)
         with refused(InUseAgain):
             decide(disposal, head)
@@ -231,7 +232,7 @@ class TestWithAFileThatRanOut:
     def test_what_a_department_keeps_longer_comes_back_when_that_is_over(self, ward):
         clerk, head, five, needed = ward
         other = filed(five, name="収納課")
-        disposal = draw_up_disposal(on=ON, actor=clerk)
+        disposal = confirmed_list(ON, clerk)
         seen = seal_of(disposal.items.due())
         item, user = disposal.items.get(document=needed.pk), person(Role.CLERK, needed.department)
         extend_retention(item, years=2, reason="訴訟で使っている", actor=user)
@@ -240,14 +241,14 @@ class TestWithAFileThatRanOut:
         decide(disposal, head)
         with pytest.raises(AlreadyDecided):
             extend_retention(item, years=3, reason="まだ使う", actor=user)
-        later = [draw_up_disposal(on=ON.replace(year=year), actor=clerk) for year in (2032, 2033)]
+        later = [confirmed_list(ON.replace(year=year), clerk) for year in (2032, 2033)]
         assert [states(one) for one in later] == [{}, {needed.pk: ItemStatus.DUE}]
         assert states(disposal) == {needed.pk: ItemStatus.EXTENDED, other.pk: ItemStatus.DISPOSED}
 
     def test_the_record_lists_each_document_on_the_page_and_on_paper(self, client, ward):
         clerk, head, five, _ = ward
         filed(five)  # nothing of it to destroy
-        disposal = decide(draw_up_disposal(on=ON, actor=clerk), head)
+        disposal = decide(confirmed_list(ON, clerk), head)
         client.force_login(clerk)
         page = client.get(reverse("disposal_record", args=[disposal.pk])).text
         paper = fold(text_of(client.get(reverse("print_disposal", args=[disposal.pk])).content))
@@ -273,7 +274,7 @@ class TestWithAFileThatRanOut:
     def test_the_record_claims_no_destruction_of_a_file_that_another_document_still_uses(self, client, ward):
         clerk, head, _, _ = ward
         filed(None, CONTENTS[0])
-        disposal = decide(draw_up_disposal(on=ON, actor=clerk), head)
+        disposal = decide(confirmed_list(ON, clerk), head)
         client.force_login(clerk)
         sheet = client.get(reverse("disposal_record", args=[disposal.pk])).context["fragment"]
         assert ("廃棄したものはありません" in sheet, "ファイル1件は残る" in sheet, "廃棄しました" in sheet) == (
@@ -292,13 +293,13 @@ class TestWithAFileThatRanOut:
             SYSTEM, action="edit_attachment"
         )
         filed(five, CONTENTS[0])
-        disposal = decide(draw_up_disposal(on=ON, actor=clerk), head)
+        disposal = decide(confirmed_list(ON, clerk), head)
         assert [row["destroyed"] for row in sheet_values(disposal)["items"]] == ["ファイル1件（資料の添付1件）"] * 3
 
     def test_the_lists_take_the_same_statements_for_any_number_of_rows(self, client, ward):
         clerk, *_ = ward
         client.force_login(clerk)
-        disposal = draw_up_disposal(on=ON, actor=clerk)
+        disposal = confirmed_list(ON, clerk)
 
         def statements():
             found = []
@@ -309,7 +310,7 @@ class TestWithAFileThatRanOut:
             return found
 
         few = statements()
-        draw_up_disposal(on=ON.replace(year=2032), actor=clerk)
+        confirmed_list(ON.replace(year=2032), clerk)
         more = {
             "disposal": disposal,
             "kind": "audit",
@@ -322,7 +323,7 @@ class TestWithAFileThatRanOut:
 
 def test_kinds_without_years_of_their_own_follow_the_wards_rule(clerk, five, head):
     audit = settled()
-    disposal = draw_up_disposal(on=ON, actor=clerk)
+    disposal = confirmed_list(ON, clerk)
     assert states(disposal) == {audit.pk: ItemStatus.UNFILLED}
     KindRetention(kind="audit", period=five).save_as(SYSTEM, action="edit_reference")
     assert states(refresh_disposal(disposal, on=ON, actor=clerk)) == {audit.pk: ItemStatus.DUE}
@@ -333,7 +334,7 @@ def test_a_kind_that_is_kept_for_ever_is_not_listed_as_unfilled(clerk):
     settled()
     for_ever = add_retention(name="永年", years=None, actor=SYSTEM)
     KindRetention(kind="audit", period=for_ever).save_as(SYSTEM, action="edit_reference")
-    assert states(draw_up_disposal(on=ON, actor=clerk)) == {}
+    assert states(confirmed_list(ON, clerk)) == {}
 
 
 @pytest.mark.both_engines
@@ -342,7 +343,7 @@ def test_what_is_decided_is_gone_for_good_and_the_trail_is_whole(clerk, head, fi
     proposal, case, running = filed(five, *CONTENTS), closed(years=5), filed(five, until="", name="収納課")
     shared, earlier, own = StoredFile.objects.order_by("pk")
     Attachment(proposal=running, name="写し", file=shared).save_as(SYSTEM, action="edit_attachment")
-    disposal = draw_up_disposal(on=ON, actor=clerk)
+    disposal = confirmed_list(ON, clerk)
     disposal = decide(disposal, head)
     assert [store().exists(place_of(file.digest)) for file in (shared, earlier, own)] == [True, False, False]
     with pytest.raises(Discarded):
@@ -370,12 +371,12 @@ def test_what_a_copied_file_still_attaches_outlasts_the_first_one(clerk, head, f
     copied = copy_proposal(
         proposal, title="つぎの契約", department=proposal.department, as_change=False, token=token(), actor=user
     )
-    decide(draw_up_disposal(on=ON, actor=clerk), head)
+    decide(confirmed_list(ON, clerk), head)
     assert content_of(StoredFile.objects.get()) == CONTENTS[0]
     copied = withdraw_proposal(copied, reason="中止のため", actor=user)
     number_proposal(copied, document_number="", retention=five, lock=copied.lock, actor=SYSTEM)
     later = date(fiscal_year.of(timezone.localdate()) + 7, 4, 1)
-    last = draw_up_disposal(on=later, actor=clerk)
+    last = confirmed_list(later, clerk)
     decide_disposal(last, seen=seal_of(last.items.due()), on=later, actor=head)
     assert StoredFile.objects.get().discarded_at is not None
 
@@ -383,7 +384,7 @@ def test_what_a_copied_file_still_attaches_outlasts_the_first_one(clerk, head, f
 @pytest.mark.both_engines
 def test_an_extension_outlasts_a_complaint_and_binds_the_page_of_the_request(clerk, head):
     case = closed(years=5)
-    disposal = draw_up_disposal(on=ON, actor=clerk)
+    disposal = confirmed_list(ON, clerk)
     extend_retention(disposal.items.get(), years=2, reason="訴訟で使っている", actor=clerk)
     with pytest.raises(StillKept, match="令和15年4月1日から"):
         erase_request(case, on=ON, actor=SYSTEM)
@@ -400,8 +401,8 @@ def test_a_department_extends_on_the_page_and_only_the_offices_head_decides(clie
     one, over = add_retention(name="1年", years=1, actor=SYSTEM), "令和6年3月31日"
     mine, other = filed(one, until=over), filed(one, until=over, name="収納課")
     client.force_login(clerk)
-    assert client.post(reverse("draw_up_disposal")).status_code == 303
-    disposal = Disposal.objects.get()
+    assert client.post(reverse("draw_up_disposal")).status_code == 422
+    disposal = confirmed_list(timezone.localdate(), clerk)
     item = disposal.items.get(document=mine.pk)
     user = person(Role.HEAD, mine.department)
     client.force_login(user)

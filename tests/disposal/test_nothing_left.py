@@ -17,7 +17,7 @@ from django.utils import timezone
 from audits.trail import evidence, indexing
 from disposal.models import KindRetention
 from disposal.services.deciding import decide_disposal, seal_of
-from disposal.services.drawing_up import draw_up_disposal, refresh_disposal
+from disposal.services.drawing_up import refresh_disposal
 from files.services import raw_content
 from history import verifying
 from history.links import Link
@@ -32,6 +32,7 @@ from signin.models import FormBuffer
 from tests.disclosures.dump import whole_database
 from tests.disclosures.factories import received
 from tests.disclosures.standing import closed, decided
+from tests.disposal.lists import confirmed_list
 from tests.ending import end_transaction
 from tests.incidents import test_statements as notices
 from tests.incidents.pages import signed_in
@@ -57,7 +58,7 @@ def office(client):
 
 
 def dispose(clerk, head):
-    disposal = refresh_disposal(draw_up_disposal(on=ON, actor=clerk), on=ON, actor=clerk)
+    disposal = refresh_disposal(confirmed_list(ON, clerk), on=ON, actor=clerk)
     return decide_disposal(disposal, seen=seal_of(disposal.items.due()), on=ON, actor=head)
 
 
@@ -101,7 +102,7 @@ def naming(parts):
 def test_the_name_is_typed_everywhere_and_found_nowhere_afterwards(client, office, tmp_path):
     clerk, head = office
     case = closed(decided(received(person={"name": NAME}, subject=f"{NAME}の記録")))
-    item = draw_up_disposal(on=ON, actor=clerk).items.get()
+    item = confirmed_list(ON, clerk).items.get()
     extend, take_back = (reverse(name, args=[item.pk]) for name in ("extend_retention", "take_back_retention"))
     for address, reason, status in (
         (extend, NAME, 422), (extend, "訴訟のため", 303),

@@ -7,6 +7,7 @@ from disposal.models import ItemStatus
 from disposal.services.deciding import decide_disposal, seal_of
 from disposal.services.drawing_up import draw_up_disposal
 from disposal.services.extending import extend_retention
+from tests.disposal.lists import confirmed_list
 from tests.e2e.drafts import person
 from tests.e2e.page import Page
 
@@ -15,12 +16,12 @@ def disposals():
     """Two documents were kept a year longer; one of them is needed still."""
     today, office = timezone.localdate(), person("kokai-tanto")
     last_year = fiscal_year.first_day(fiscal_year.of(today) - 1)
-    decided = draw_up_disposal(on=last_year, actor=office)
+    decided = confirmed_list(last_year, office)
     needed = [decided.items.due().filter(department__name=name).get() for name in ("収納課", "税務課")]
     for item in needed:
         extend_retention(item, years=1, reason="照会に答えるため", actor=office)
     decide_disposal(decided, seen=seal_of(decided.items.due()), on=last_year, actor=person("kokai-kacho"))
-    listed = draw_up_disposal(on=today, actor=office)
+    listed = draw_up_disposal(due_on=today, on=today, actor=office)
     due = listed.items.due().get(department__name="収納課")
     extended = extend_retention(listed.items.due().get(department__name="税務課"), years=3, reason="訴訟", actor=office)
     return [

@@ -10,7 +10,6 @@ from disposal.models import DisposalItem, DisposalStatus, ItemStatus
 from disposal.running_out import is_run_out
 from disposal.services import jobs as disposal_jobs
 from disposal.services.deciding import seal_of
-from disposal.services.drawing_up import draw_up_disposal
 from disposal.services.extending import AlreadyDecided, extend_retention
 from disposal.sheets import values
 from file_register.models import PublicEntry
@@ -21,6 +20,7 @@ from notices.models import Job, JobState, Notice
 from registry.copies import views as update_views
 from registry.models import EntryUpdate, EntryUpdateStep
 from tests.disclosures.standing import again, closed, row_of
+from tests.disposal.lists import confirmed_list
 from tests.disposal.test_disposal import ON, one_ran_out
 from tests.faults.workers import empty_queue, kill_amid
 from tests.papers.rows import stored
@@ -45,7 +45,7 @@ def test_a_killed_disposal_goes_on_and_spares_what_came_into_use(client, travel,
     clerk, head, _, _ = one_ran_out()
     cases = [closed(years=5) for _ in range(3)]
     travel(ON)
-    disposal = draw_up_disposal(on=ON, actor=clerk)
+    disposal = confirmed_list(ON, clerk)
     order = list(disposal.items.all())
     done = order.index(disposal.items.get(kind="request", document=cases[1].pk))
     client.force_login(head)
@@ -86,7 +86,7 @@ def test_an_appeal_just_before_the_lock_spares_its_request(travel, monkeypatch):
     clerk, head, _, _ = one_ran_out()
     case = closed(years=5)
     travel(ON)
-    disposal = draw_up_disposal(on=ON, actor=clerk)
+    disposal = confirmed_list(ON, clerk)
     job = disposal_jobs.start_disposal(disposal, seen=seal_of(disposal.items.due()), on=ON, actor=head)
 
     def check_then_appeal(item):

@@ -105,7 +105,8 @@ def hearing_moved(w):
 
 @start(owed_cases.ran_out)
 def listed_without_a_day(w):
-    draw_up_disposal(on=DAY, actor=w.office)
+    disposal = draw_up_disposal(due_on=DAY, on=DAY, actor=w.office)
+    disposal.store_as(SYSTEM, action="load_demo", due_on=None)
 
 
 @start(cases.file)

@@ -145,7 +145,7 @@ def _load():
     planned(department, fiscal_year=fiscal_year.of(today), planned_on=today)
     found(department)
     trained(department)
-    draw_up_disposal(on=today, actor=User.objects.get(username="kokai-tanto"))
+    draw_up_disposal(due_on=today, on=today, actor=User.objects.get(username="kokai-tanto"))
     return ward
 
 

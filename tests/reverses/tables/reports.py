@@ -35,7 +35,7 @@ def visit(w):
 @start(on=DAY)
 def ran_out(w):
     closed(years=1)
-    w.item = draw_up_disposal(on=date(2026, 4, 1), actor=w.office).items.get()
+    w.item = draw_up_disposal(due_on=date(2026, 4, 15), on=date(2026, 4, 1), actor=w.office).items.get()
 
 
 @start(on=DAY)

@@ -14,7 +14,7 @@ _SHEETS = (
     "minutes",
     "packet",
 )
-_NAMES = {"councils", "next_meeting", "secretariat_day", *_SHEETS}
+_NAMES = {"councils", "secretariat_day", *_SHEETS}
 _OPEN = [MeetingStatus.PREPARING, MeetingStatus.CONVENED, MeetingStatus.OPEN]
 
 register(

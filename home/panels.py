@@ -51,7 +51,7 @@ class Panels:
 def panels_of(user: User, today: date, trail: dict[int, object]) -> Panels:
     year = fiscal_year.of(today)
     panels = Panels(fiscal_year.label(year))
-    if rules.may(user, "next_meeting") and rules.may(user, "view_meeting"):
+    if {Role.OFFICE, Role.SECRETARIAT} & user.roles_today and rules.may(user, "view_meeting"):
         panels.leads_with_meeting = Role.OFFICE not in user.roles_today
         panels.meeting = _MEETING.get(today, partial(_next_meeting, today), trail)
     if Role.OFFICE in user.roles_today:

@@ -4,7 +4,6 @@ from django.http import HttpRequest, HttpResponse, JsonResponse
 from django.shortcuts import redirect, render
 from django.utils import timezone
 from django.views.decorators.http import require_GET, require_POST
-from django.views.generic import RedirectView
 
 from common.fields import PartialDateFormField
 from common.values.dates import Side
@@ -77,9 +76,3 @@ def date_echo(request: HttpRequest) -> HttpResponse:
     """日付の読み取り: what was understood of `?text=`, as a fragment beside the box; nothing for an empty box."""
     side = next((one for one in Side if one == request.GET.get("side")), Side.EITHER)
     return render(request, "ui/_date_echo.html", PartialDateFormField(side=side).echo(request.GET.get("text", "")))
-
-
-class FormerPanel(RedirectView):
-    """A released fragment of the home, whose subject has a page of its own."""
-
-    http_method_names = ["get", "head"]

@@ -109,7 +109,6 @@ AUDITS |= {
     # 変更の記録: the whole trail, for whoever audits and for nobody else.
     "change_list": page("変更履歴", Role.AUDITOR),
     "role_list": page("役割の一覧", Role.AUDITOR),
-    "trail_state": page("ホームの履歴の状況", Role.AUDITOR),
     "recorded_changes": page("記録別の変更履歴の閲覧", Role.AUDITOR),
     "unusual_changes": page("通常と異なる操作", Role.AUDITOR),
     "change_evidence": page("変更履歴の証拠ファイル", Role.AUDITOR),

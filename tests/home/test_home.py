@@ -165,21 +165,6 @@ def test_leaves_out_a_use_that_a_change_already_follows(department):
     assert endings(person(Role.CLERK, department)) == []
 
 
-@pytest.mark.parametrize(
-    ("role", "fragment", "page"),
-    [
-        (Role.AUDITOR, "trail_state", "trail_check_list"),
-        (Role.ADMIN, "stopped_parts", "system_state"),
-        (Role.OFFICE, "year_so_far", "annual_report"),
-        (Role.SECRETARIAT, "next_meeting", "meeting_list"),
-    ],
-)
-def test_a_former_panel_leads_to_the_page_of_its_subject(client, role, fragment, page):
-    client.force_login(person(role))
-    answer = client.get(reverse(fragment), follow=True)
-    assert (answer.redirect_chain[0][0], answer.status_code) == (reverse(page), 200)
-
-
 def test_records_in_force_are_on_nobodys_home():
     files.decided()
     for role in (Role.AUDITOR, Role.IT, Role.SECRETARIAT, Role.ADMIN):

@@ -49,8 +49,6 @@ NEEDS_SOMETHING = {
     "mfa_deactivate_totp",
     "mfa_view_recovery_codes",
 }
-# Panels of the home in earlier releases, which redirect to their subject's page: tests/home/test_home.py.
-REDIRECTS = {"trail_state", "stopped_parts", "year_so_far", "next_meeting"}
 ROLES = [role for role in Role if role != Role.SYSTEM]
 
 
@@ -104,7 +102,7 @@ def statuses(answers):
 @pytest.mark.parametrize("role", ROLES)
 def test_each_role_opens_what_the_table_says_and_its_menu_leads_there(role):
     answers = answers_to(person(role, DepartmentFactory()))
-    granted = {page: 302 if page in REDIRECTS else 200 for page in answers if role in RULES[page.split(":")[0]].grants}
+    granted = {page: 200 for page in answers if role in RULES[page.split(":")[0]].grants}
     assert statuses(answers) == {page: granted.get(page, 403) for page in answers}
     assert_menu_leads_to_every_list(role, {reverse(page): answer for page, answer in answers.items()})
 

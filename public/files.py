@@ -5,7 +5,7 @@ from datetime import date
 from itertools import groupby, pairwise
 from uuid import UUID
 
-from django.db.models import Q, QuerySet
+from django.db.models import Exists, Min, OuterRef, Q, QuerySet
 
 from common.wareki import format_date
 from file_register import sheets
@@ -34,14 +34,28 @@ def states(setting: Setting, register: str, day: date) -> QuerySet:
     Of a past day, entries that were removed since are left out unless the ward keeps their names: otherwise the list
     of yesterday would tell what was struck out today.
     """
-    found = _stood(setting, register, day).exclude(_left_out(setting))
+    found = _stood(setting, register, day)
+    if day < setting.today:
+        found = _without_mistakes(found, setting, day)
+    found = found.exclude(_left_out(setting))
     in_order = found.order_by("version__organ_name", "version__section_name", "version__name", "pk")
     return in_order.select_related("version", "entry__file")
 
 
 def removed_since(setting: Setting, register: str, day: date) -> int:
-    """How many entries stood in `register` on `day` and are left out since their removal; one statement."""
-    return _stood(setting, register, day).filter(_left_out(setting)).count()
+    """How many entries stood in `register` on `day` and are left out of its list; one statement."""
+    listed = states(setting, register, day).order_by().values("entry")
+    return _stood(setting, register, day).exclude(entry__in=listed).count()
+
+
+def _without_mistakes(stood: QuerySet, setting: Setting, day: date) -> QuerySet:
+    """Words that were corrected as a mistake give way to their published correction, or else are left out."""
+    later = PublishedState.objects.filter(since__gt=day, since__lte=setting.today)
+    mistaken = stood.filter(version__is_published_copy=True, entry__in=later.values("entry"))
+    corrects = Exists(mistaken.filter(entry=OuterRef("entry"), version__replaces=OuterRef("version")))
+    corrections = later.filter(corrects).order_by().values("entry").annotate(first=Min("pk")).values("first")
+    others = stood.exclude(pk__in=mistaken.values("pk"))
+    return PublishedState.objects.filter(Q(pk__in=others.values("pk")) | Q(pk__in=corrections))
 
 
 def _left_out(setting: Setting) -> Q:

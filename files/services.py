@@ -169,10 +169,10 @@ def _open_unchecked(stored: StoredFile) -> File:
         raise ContentChanged(stored.name) from None
 
 
-def discard_old_files(*, actor: Actor, at: datetime, strict: bool = False) -> int:
+def discard_old_files(*, actor: Actor, at: datetime) -> int:
     """期限の過ぎたファイルの廃棄: the contents of passing purposes go, their rows stay; answers how many.
 
-    `strict`: a content that the store does not remove is raised, not only logged.
+    Raises where the store does not remove a content, so that the housekeeping tries again soon.
     """
     rules.require_action(actor, "discard_file")
     kept, old = StoredFile.objects.filter(discarded_at=None), []
@@ -188,7 +188,7 @@ def discard_old_files(*, actor: Actor, at: datetime, strict: bool = False) -> in
     finally:
         # What the store could not remove, now or in the days before: doing it twice does no harm.
         digests = set(StoredFile.objects.filter(discarded_at__gte=at - REMOVED_AGAIN).values_list("digest", flat=True))
-        transaction.on_commit(lambda: failures.each(digests, _remove_unless_kept), robust=not strict)
+        transaction.on_commit(lambda: failures.each(digests, _remove_unless_kept))
 
 
 def discard(files: QuerySet[StoredFile], *, action: str, actor: Actor, at: datetime) -> list[StoredFile]:

@@ -27,9 +27,7 @@ class HomeConfig(AppConfig):
         from signin.ldap import comparison
         from web.tasks import reminders
 
-        housekeeping.register(
-            lambda now: discard_old_files(actor=SYSTEM, at=now, strict=True), "保存期間が経過したファイルの削除"
-        )
+        housekeeping.register(lambda now: discard_old_files(actor=SYSTEM, at=now), "保存期間が経過したファイルの削除")
         housekeeping.register(private.sweep, "一時ファイルの削除")
         housekeeping.register(storage.sweep_unfinished, "書込みが中断したファイルの削除")
         housekeeping.register(remove_unclaimed, "保存に失敗したファイルの削除")

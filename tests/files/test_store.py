@@ -131,9 +131,8 @@ def test_a_content_that_the_store_could_not_remove_is_removed_the_night_after(pu
     old = services.store("印刷.png", SAMPLES[FileType.PNG], actor=SYSTEM, purpose=purpose(keep_days=30).code)
     with monkeypatch.context() as away:
         away.setattr(type(services.storage()), "delete", Mock(side_effect=StoreAway))
-        services.discard_old_files(actor=SYSTEM, at=timezone.now() + timedelta(days=31))
-        with pytest.raises(StoreAway):  # as the housekeeping calls it, which then tries again soon
-            services.discard_old_files(actor=SYSTEM, at=timezone.now() + timedelta(days=31), strict=True)
+        with pytest.raises(StoreAway):
+            services.discard_old_files(actor=SYSTEM, at=timezone.now() + timedelta(days=31))
     assert lies_at(old).exists()
     services.discard_old_files(actor=SYSTEM, at=timezone.now() + timedelta(days=32))
     assert not lies_at(old).exists()

@@ -32,7 +32,7 @@ from signin.models import FormBuffer
 from tests.disclosures.dump import whole_database
 from tests.disclosures.factories import received
 from tests.disclosures.standing import closed, decided
-from tests.disposal.lists import confirmed_list
+from tests.disposal.lists import confirmed, confirmed_list
 from tests.ending import end_transaction
 from tests.incidents import test_statements as notices
 from tests.incidents.pages import signed_in
@@ -58,7 +58,7 @@ def office(client):
 
 
 def dispose(clerk, head):
-    disposal = refresh_disposal(confirmed_list(ON, clerk), on=ON, actor=clerk)
+    disposal = confirmed(refresh_disposal(confirmed_list(ON, clerk), on=ON, actor=clerk), ON, clerk)
     return decide_disposal(disposal, seen=seal_of(disposal.items.due()), on=ON, actor=head)
 
 

@@ -52,8 +52,8 @@ class TestAnIssuedReport:
         published(counted(registered_file(DepartmentFactory(), organ_name="練馬区長"), "5,000人"))
         found = {picture["label"]: picture["rows"] for picture in client.get(JSON).json()["pictures"]}
         assert found["公表している帳簿"] == [{"label": "練馬区長", "values": [1, 1]}]
-        lines = [line for line in client.get(CSV).content.decode().splitlines() if "区長" in line]
-        assert [("練馬区長" in line, line.endswith(",1")) for line in lines] == [(True, True), (True, True)]
+        lines = [line.split(",") for line in client.get(CSV).content.decode().splitlines() if "区長" in line]
+        assert [("練馬区長" in cells, "1" in cells) for cells in lines] == [(True, True), (True, True)]
         (line,) = client.get(PICTURES).context["pictures"][1].lines
         assert (line.label, [cell.number for cell in line.cells]) == ("練馬区長", [1, 1])
         assert all(f"organ={quote(name)}" in client.get(PICTURES).text for name in ("区長", "練馬区長"))

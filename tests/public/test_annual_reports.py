@@ -1,5 +1,6 @@
 """公表した運用状況: an issued report for everybody, as it was issued, where the ward has decided so."""
 
+import csv
 from datetime import date
 from urllib.parse import quote
 
@@ -52,8 +53,8 @@ class TestAnIssuedReport:
         published(counted(registered_file(DepartmentFactory(), organ_name="練馬区長"), "5,000人"))
         found = {picture["label"]: picture["rows"] for picture in client.get(JSON).json()["pictures"]}
         assert found["公表している帳簿"] == [{"label": "練馬区長", "values": [1, 1]}]
-        lines = [line.split(",") for line in client.get(CSV).content.decode().splitlines() if "区長" in line]
-        assert [("練馬区長" in cells, "1" in cells) for cells in lines] == [(True, True), (True, True)]
+        table = csv.reader(client.get(CSV).content.decode().splitlines())
+        assert [(row[2], row[4]) for row in table if row[0] == "公表している帳簿"] == [("練馬区長", "1")] * 2
         (line,) = client.get(PICTURES).context["pictures"][1].lines
         assert (line.label, [cell.number for cell in line.cells]) == ("練馬区長", [1, 1])
         assert all(f"organ={quote(name)}" in client.get(PICTURES).text for name in ("区長", "練馬区長"))

@@ -16,6 +16,8 @@ def corrections(register: Register, user: User, shown: Any, registered: Sequence
     """(label, URL) for the version that is shown and for the newest; `registered` is newest first. No query."""
     if not registered:
         return []
+    if shown not in registered:  # a change under way, which is edited and not corrected
+        shown = next((version for version in registered if version.pk == shown.replaces_id), registered[0])
     own = [version for version in registered if not version.moved]
     meant = dict.fromkeys([next((one for one in own if one.valid_from <= shown.valid_from), own[0]), own[0]])
     links = []

@@ -5,7 +5,7 @@ from typing import Any
 from uuid import UUID
 
 from django.core.exceptions import ValidationError
-from django.db import transaction
+from django.db import IntegrityError, transaction
 from django.urls import reverse
 from django.utils import timezone
 
@@ -24,6 +24,7 @@ from registry.coming import lasting, timeline_of
 from registry.custom_fields import values as custom_values
 from registry.misfits import leftovers
 from registry.models import OTHER_NUMBER, UNDECIDED, Activity, ActivityStatus, ActivityVersion
+from registry.numbering import next_number
 from registry.procedure import filings, steps
 from registry.procedure.registers import notify_departments
 from registry.signals import activity_numbered, activity_registered
@@ -44,8 +45,10 @@ class ActivityIncomplete(steps.Incomplete):
 class NumberTaken(DomainError):
     """業務登録番号の重複: a number given out once is never given to another business."""
 
-    def __init__(self, number: str) -> None:
-        super().__init__(f"業務登録番号 {number} は、他の業務で使用されています。")
+    def __init__(self, number: str, free_number: str) -> None:
+        self.free_number = free_number
+        offer = f"つぎの空き番号は {free_number} です。" if free_number else ""
+        super().__init__(f"業務登録番号 {number} は、他の業務で使用されています。{offer}")
 
 
 class ChangeUnderWay(DomainError):
@@ -287,9 +290,12 @@ def give_number(version: ActivityVersion, write: Write) -> None:
     if not version.number_as_printed or version.activity.number:
         return
     number = business_number.parse(version.number_as_printed).number
-    if Activity.objects.filter(number=number).exclude(pk=version.activity_id).exists():
-        raise NumberTaken(number)
-    steps.store(version.activity, write, number=number)
+    try:
+        steps.store(version.activity, write, number=number)
+    except (ValidationError, IntegrityError) as refusal:  # the latter when it was given at the same moment
+        if not Activity.objects.filter(number=number).exists():
+            raise
+        raise NumberTaken(number, next_number(version.department)) from refusal
     activity_numbered.send(Activity, activity=version.activity, write=write)
 
 

@@ -24,6 +24,7 @@ from registry.kind_proposals import with_proposed_kinds
 from registry.misfits import leftovers
 from registry.misfits.queries import marks
 from registry.models import ActivityStatus, ActivityVersion
+from registry.number_offers import NumberOfferView
 from registry.procedure import filings
 from registry.procedure import views as steps
 from web.editing import ServiceFormView
@@ -104,13 +105,12 @@ def ending_context(user: User, version: ActivityVersion, on: date, today: date) 
     return {"ending": steps.links_to(rows), "leftovers": left, "is_request": True, "offers": []}
 
 
-class NumberActivityView(ActivityStepView):
+class NumberActivityView(NumberOfferView, ActivityStepView):
     form_class = NumberForm
     service = services.number_activity
     submit_label = "番号を付ける"
     explanation = "この業務のすべての版と記録票に、業務登録番号を記入します。付けた番号は、変更できません。"
     success_message = "業務登録番号を付けました。"
-    error_fields = {services.NumberTaken: "number"}
 
 
 class AbolishActivityView(steps.AbolishView, ActivityStepView):

@@ -34,6 +34,7 @@ from registry.duplicates import near_duplicates
 from registry.forms import FilingRegistrationForm
 from registry.misfits.relations import foreseen
 from registry.models import HANDED_ON, ActivityStatus, ActivityVersion
+from registry.number_offers import NumberOfferView
 from registry.procedure import filings
 from registry.procedure.approvals import OwnerChanged, require_same_owner
 from registry.procedure.views import handed_on_message, links_to, registered_message
@@ -43,7 +44,7 @@ from web.forms import StepForm
 from web.paper_approvals import PaperApprovalForm
 
 
-class FilingView(ServiceFormView):
+class FilingView(NumberOfferView):
     """A step of a whole filing, open at the tab `?sheet=`."""
 
     object: Version

@@ -19,10 +19,6 @@ class CorrectActivityForm(EditActivityForm):
 
     field_order = ["reason"]
 
-    def __init__(self, *args: Any, **kwargs: Any) -> None:
-        super().__init__(*args, **kwargs)
-        self.fields["item_kinds"].help_text = ""  # nothing is proposed for what is in force
-
 
 class CorrectCollectingFormsForm(LockForm):
     reason = correction_reason()

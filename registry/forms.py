@@ -14,7 +14,6 @@ from common.wareki import format_date
 from organization import rules
 from organization.models import Department, Role, User
 from organization.models.departments import successors_on
-from registry import kind_proposals
 from registry.collecting import FormEntry
 from registry.coming import lasting, timeline_of
 from registry.custom_fields.forms import add_custom_fields, custom_names
@@ -55,7 +54,6 @@ class ActivityForm(WardModelForm):
         choices=ItemKind.choices,
         widget=forms.CheckboxSelectMultiple(attrs={"class": "boxes-v"}),
         required=False,
-        help_text=kind_proposals.HELP,
     )
     collected_from = forms.MultipleChoiceField(
         label="収集の方法", choices=Collection.choices, widget=forms.CheckboxSelectMultiple, required=False

@@ -1,20 +1,19 @@
 """記録の種別の候補: the kinds that a list of items names, by the form's own examples and words like them.
 
-A page that saves items proposes the kinds. Imports and corrections take only what they are given.
+They are only named beside the boxes. A kind is stored when a person ticks it.
 """
 
 import re
 import unicodedata
-from collections.abc import Mapping
+from collections.abc import Collection, Mapping
 from typing import Any
 
 from django.db.models import Model
 from django.forms import model_to_dict
 
 from history import side_effects
-from registry.kinds import ItemKind
+from registry.kinds import NOT_SENSITIVE, ItemKind
 
-HELP = "空欄の場合は、入力した項目から候補を自動で選択します。保存した後も変更できます。"
 _WORDS = {
     ItemKind.FAMILY_REGISTER: "氏名|名前|(?<!メール)住所|生年月日|年齢|性別|本籍|国籍|戸籍|続柄|親族|世帯主|婚歴|婚姻",
     ItemKind.SOCIAL_STATUS: "職業|勤務先|役職|職名|地位|職歴|学歴|(?<!受給)(?<!保険)(?<!保険者)(?<!在留)資格",
@@ -27,10 +26,18 @@ _WORDS = {
 }
 
 
-def kinds_in(items: str) -> list[str]:
+def kinds_in(items: str) -> list[ItemKind]:
     """In the order of the form. その他 is never proposed."""
-    text = unicodedata.normalize("NFKC", items)
-    return [kind.value for kind, words in _WORDS.items() if re.search(words, text)]
+    text = NOT_SENSITIVE.sub("、", unicodedata.normalize("NFKC", items))
+    return [kind for kind, words in _WORDS.items() if re.search(words, text)]
+
+
+def proposal_note(items: str, ticked: Collection[str]) -> str:
+    """Return the sentence that names the likely kinds which are not ticked; empty without any."""
+    names = [kind.short for kind in kinds_in(items) if kind not in ticked]
+    if not names:
+        return ""
+    return f"記録項目からの候補（未選択）：{'、'.join(names)}。該当する場合は、選択してください。"
 
 
 def _following_items(before: Mapping[str, Any], values: Mapping[str, Any], field: str) -> dict[str, Any]:

@@ -4,7 +4,6 @@ from copy import copy
 from datetime import date, timedelta
 from typing import Any
 
-from django.forms import model_to_dict
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import render
 from django.urls import reverse
@@ -20,10 +19,9 @@ from registry.coming import timeline_of
 from registry.custom_fields.forms import custom_conflicts
 from registry.forms import AbolishActivityForm, EditActivityForm, NumberForm
 from registry.impact_subjects import of_activity
-from registry.kind_proposals import with_proposed_kinds
 from registry.misfits import leftovers
 from registry.misfits.queries import marks
-from registry.models import ActivityStatus, ActivityVersion
+from registry.models import ActivityVersion
 from registry.number_offers import NumberOfferView
 from registry.procedure import filings
 from registry.procedure import views as steps
@@ -69,10 +67,7 @@ class EditActivityView(steps.WholeEntryView, VersionFormView):
         return {"instance": copy(self.object)}
 
     def perform(self, form: Any) -> Any:
-        values = form.values()
-        if self.object.status == ActivityStatus.DRAFT:  # not in a correction, which nobody checks afterwards
-            values = with_proposed_kinds(model_to_dict(self.object, ["items", "item_kinds"]), values, "item_kinds")
-        return self.call_service(values=values, lock=form.cleaned_data["lock"])
+        return self.call_service(values=form.values(), lock=form.cleaned_data["lock"])
 
     def compare(self, form: Any, conflict: StaleEdit) -> list[Difference]:
         conflicts.refuse(form, conflict)

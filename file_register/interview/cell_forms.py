@@ -50,6 +50,8 @@ class CellEditor:
         self.version = version
         self.asks_items = "items" in question.fields
         asked = [question]
+        if self.asks_items and "item_kinds" in form.fields:
+            asked.append(QUESTIONS["item_kinds"])
         if self.asks_items and WithheldPart.ITEMS in getattr(version, "withheld_parts", []):
             asked.append(QUESTIONS["published_items"])
             form.fields["published_items"].required = True

@@ -24,7 +24,7 @@ from registry.cells.lines import InlineField, PlacedComment, SheetLine
 from registry.cells.sheets import FilingSheet
 from registry.cells.states import CommentState
 from registry.custom_fields.values import required_fields
-from registry.kind_proposals import kinds_in
+from registry.kind_proposals import proposal_note
 from registry.models import ActivityStatus, ActivityVersion
 from registry.procedure import filings
 from web.interview import Question
@@ -237,7 +237,6 @@ def _note(line: AnswerLine) -> str:
     version = line.version
     if isinstance(version, PersonalFileVersion):
         return f"単票に記載しない部分を含む内容：{line.text}" if line.key in version.withheld_parts else ""
-    is_proposed = line.key == "item_kinds" and not version.valid_from
-    if is_proposed and version.item_kinds and {*version.item_kinds} == {*kinds_in(version.items)}:
-        return "記録項目からの候補のとおりです。"
+    if line.key == "item_kinds" and not version.valid_from:
+        return proposal_note(version.items, version.item_kinds)
     return ""

@@ -20,6 +20,7 @@ from organization import modules, rules
 from organization.models import Department, User
 from registry import reading
 from registry.custom_fields import values as custom_values
+from registry.kind_proposals import proposal_note
 from registry.models import UNDECIDED, ActivityVersion
 from web.interview import CHIPS, Block, Question
 from web.routes import link_to
@@ -149,7 +150,10 @@ def _block(form: forms.BaseForm, version: Version, question: Question) -> Block:
             said += "（条例に定めがないため）"
     if custom_values.is_custom(question.key):  # its label and hint are a user's words, and stay as they are
         return Block(question, "", fields, [], said=said)
-    return Block(question, question.word(*fields), fields or more, more if fields else [], said=said)
+    heading = question.word(*fields)
+    if question.key == "item_kinds" and isinstance(version, ActivityVersion):
+        fields[0].help_text += proposal_note(version.items, version.item_kinds)
+    return Block(question, heading, fields or more, more if fields else [], said=said)
 
 
 def narrow(form: WardModelForm, blocks: Sequence[Block], *kept: str) -> None:

@@ -32,7 +32,6 @@ from organization.models import Department
 from registry import services as activities
 from registry.cells.guards import version_to_change
 from registry.coming import timeline_of
-from registry.kind_proposals import with_kinds_for
 from registry.models import Activity, ActivityStatus, ActivityVersion
 from registry.procedure import filings
 
@@ -88,7 +87,7 @@ def answer_questions(
     sentences = {code: one.sentence for code, one in QUESTIONS["keeping"].choices.items()}
     if sentences.get(keeping) and values.get("media", version.media) in sentences.values():
         values = {**values, "media": sentences[keeping]}
-    saved = _edit_activity(version, values, lock, actor)
+    saved = activities.edit_activity(version, values=dict(values), lock=lock, actor=actor)
     after = facts_of(saved) | {name: value for name, value in before.items() if name in alone}
     followed = _carry(saved, before, after, followers, f"業務「{saved.name}」の変更に伴う変更", actor)
     if former_start and former_start != saved.started_on:
@@ -175,17 +174,13 @@ def _change(
 
 def _save(draft: Version, values: Mapping[str, Any], lock: int, actor: Actor) -> Version:
     if isinstance(draft, ActivityVersion):
-        return _edit_activity(draft, values, lock, actor)
+        return activities.edit_activity(draft, values=dict(values), lock=lock, actor=actor)
     used_by = values.get("activities")
     saved = files.edit_personal_file(
         draft, values=_with_kind(values), activities=used_by, together=True, lock=lock, actor=actor
     )
     _count(saved, values.get("persons", ""), actor)
     return saved
-
-
-def _edit_activity(draft: ActivityVersion, values: Facts, lock: int, actor: Actor) -> ActivityVersion:
-    return activities.edit_activity(draft, values=with_kinds_for(draft, values, "item_kinds"), lock=lock, actor=actor)
 
 
 def _with_kind(values: Mapping[str, Any]) -> dict[str, Any]:

@@ -1,5 +1,6 @@
 """A 業務 and its files are filed and changed by questions, and nothing is typed twice."""
 
+import re
 from datetime import timedelta
 from uuid import uuid4
 
@@ -112,20 +113,38 @@ def test_an_answer_that_is_changed_reaches_the_drafted_file_unless_that_says_oth
     assert (PersonalFileVersion.objects.get().status, page.context["filing"].findings) == ("withdrawn", [])
 
 
-def test_the_kinds_are_proposed_from_the_items_and_can_be_changed(clerk):
-    page = answer(clerk, PURPOSE, ITEMS | {"items": "氏名、病歴"})
-    assert "保存に伴い" not in page.text
-    page = send(clerk, page, **KEEPING | {"keeping": "none"})
-    assert "記録項目からの候補のとおり" in page.text
+@pytest.mark.parametrize(
+    ("items", "has_sensitive", "proposed"),
+    [("耐震診断", "False", []), ("がんの部位", "True", []), ("氏名、病歴", "True", ["戸籍等事項、心身健康"])],
+)
+def test_only_the_kinds_that_the_clerk_ticks_are_stored(clerk, items, has_sensitive, proposed):
+    page = answer(
+        clerk, PURPOSE, ITEMS | {"items": items, "has_sensitive": has_sensitive}, {"keeping": "none", "persons": "9人"}
+    )
     activity = ActivityVersion.objects.get()
-    assert activity.item_kinds == ["family_register", "health"]
-    send(clerk, open_page(clerk, "answer_activity", activity, "items"), item_kinds=["health", "other"])
+    assert activity.item_kinds == []
+    assert proposed_kinds(page) == proposed
+    page = open_page(clerk, "answer_activity", activity, "items")
+    assert len(html.fromstring(page.text).xpath("//input[@name='item_kinds'][not(@checked or ancestor::details)]")) == 8
+    assert proposed_kinds(page) == proposed
+    send(clerk, page, item_kinds=["health", "other"])
     assert ActivityVersion.objects.get().item_kinds == ["health", "other"]
 
 
-def test_an_item_that_a_change_of_the_file_adds_brings_its_kind_to_the_activity(clerk, registered):
+def proposed_kinds(page):
+    return re.findall("記録項目からの候補（未選択）：([^。]+)", page.text)
+
+
+def test_a_change_of_the_items_asks_for_the_kinds_and_ticks_none(clerk, registered):
+    page = change(clerk, registered[0], "items")
+    assert html.fromstring(page.text).xpath("//input[@name='item_kinds'][@checked]/@value") == VALUES["item_kinds"]
+    page = send(clerk, page, items="氏名、所得", reason="追加のため", **CATEGORIES)
+    assert (page.context["lead"].item_kinds, proposed_kinds(page)) == (VALUES["item_kinds"], ["経済活動"])
+
+
+def test_an_item_that_a_change_of_the_file_adds_ticks_no_kind_of_the_activity(clerk, registered):
     page = send(clerk, change(clerk, registered[1], "items"), items="氏名、病歴", reason="追加のため", **CATEGORIES)
-    assert page.context["lead"].item_kinds == ["family_register", "health", "living"]
+    assert (page.context["lead"].items, page.context["lead"].item_kinds) == ("氏名、病歴", VALUES["item_kinds"])
 
 
 def test_a_paused_draft_goes_on_at_the_question_of_the_file_and_is_warned_of_without_it(clerk):

@@ -1,12 +1,17 @@
 """個人情報ファイルの訂正と取消し: the pages."""
 
+from copy import copy
 from typing import Any
 
-from file_register import services
+from django.forms import BaseForm
+
+from file_register import reading, services
 from file_register.forms import EditPersonalFileForm
 from file_register.services.corrections import FILES
 from file_register.step_views import VersionStepView
-from file_register.views import EditPersonalFileView
+from history import conflicts
+from history.conflicts import Difference
+from history.errors import StaleEdit
 from registry.procedure import views
 from registry.procedure.forms import correction_reason
 
@@ -17,10 +22,22 @@ class CorrectPersonalFileForm(EditPersonalFileForm):
     field_order = ["reason", "name", "activities"]
 
 
-class CorrectPersonalFileView(views.CorrectView, EditPersonalFileView):
+class CorrectPersonalFileView(views.CorrectView, VersionStepView):
+    template_name = "registry/correct_entry.html"
     form_class = CorrectPersonalFileForm
-    service: Any = services.correct_personal_file
+    service = services.correct_personal_file
     success_message = "誤記を訂正しました。公表している記載が変わる場合は、続けて修正を記録してください。"
+
+    def form_options(self) -> dict[str, Any]:
+        return {"instance": copy(self.object)}
+
+    def perform(self, form: CorrectPersonalFileForm) -> object:
+        lock = form.cleaned_data["lock"]
+        return self.call_service(values=form.values(), activities=form.chosen_activities(), lock=lock)
+
+    def compare(self, form: BaseForm, conflict: StaleEdit) -> list[Difference]:
+        conflicts.refuse(form, conflict)
+        return reading.conflicts(form, conflict.current)
 
 
 class CorrectFileDayView(views.CorrectDayView, VersionStepView):

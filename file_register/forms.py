@@ -154,16 +154,16 @@ class EditPersonalFileForm(PersonalFileForm):
 
 
 class CreatePersonalFileForm(PersonalFileForm):
-    """個人情報ファイルの起案: the ordinance's four items and its start; the rest follows on the page of the draft."""
+    """個人情報ファイルの起案: the fields of the first page."""
 
     department = forms.ModelChoiceField(label="所管課", queryset=Department.objects.none(), empty_label=None)
     token = token_field()
 
-    field_order = ["name", "department", "activities", "purpose", "items", "scope", "held_from"]
+    field_order = ["name", "department", "activities", "held_from"]
 
     def __init__(self, *args: Any, actor: User, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
-        for name in set(self.fields) - {*self.field_order, *custom_names(self), "token"}:
+        for name in set(self.fields) - {*self.field_order, "token"}:
             del self.fields[name]
         self.fields["activities"].unregistered = rules.permitted(
             ActivityVersion.objects.all(), actor, "view_activityversion"

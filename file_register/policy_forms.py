@@ -5,23 +5,22 @@ from django import forms
 from file_register.models import FilePolicy
 
 _UNDECIDED = "undecided"
+_ANSWERS = {_UNDECIDED: None, "True": True, "False": False}
 
 
-class _DecisionField(forms.Field):
-    """Was released as a tick box, so a POST without it still means no."""
-
-    choices = [(_UNDECIDED, "未確認"), ("True", "公表する"), ("False", "公表しない")]
-    widget = forms.Select(choices=choices)
+class _DecisionField(forms.ChoiceField):
+    """未確認 is an answer of its own, which is stored as null."""
 
     def prepare_value(self, value: object) -> str:
         if value is None:
             return _UNDECIDED
         return str(value)
 
-    def to_python(self, value: object) -> bool | None:
-        if value == _UNDECIDED:
-            return None
-        return forms.BooleanField().to_python(value)
+    def has_changed(self, initial: object, data: object) -> bool:
+        return self.prepare_value(initial) != data
+
+    def clean(self, value: object) -> bool | None:
+        return _ANSWERS[super().clean(value)]
 
 
 class FilePolicyForm(forms.ModelForm):
@@ -29,7 +28,7 @@ class FilePolicyForm(forms.ModelForm):
 
     publishes_small = _DecisionField(
         label="1,000人に満たないファイルの公表",
-        required=False,
+        choices=[(_UNDECIDED, "未確認"), ("True", "公表する"), ("False", "公表しない")],
         help_text="条例個人情報ファイル簿として公表するかどうかです。未確認の間は、公表しません。",
     )
 

@@ -25,7 +25,6 @@ urlpatterns = in_menu(
     path("versions/<int:pk>/entry.docx", views.export_file_entry, name="export_file_entry"),
     path("versions/<int:pk>/scans/new/", scan_views.AttachFileScanView.as_view(), name="attach_file_scan"),
     path("scans/<int:pk>/remove/", scan_views.RemoveFileScanView.as_view(), name="remove_file_scan"),
-    path("versions/<int:pk>/edit/", views.EditPersonalFileView.as_view(), name="edit_personal_file"),
     path("versions/<int:pk>/link/", step_views.LinkFileActivityView.as_view(), name="link_file_activity"),
     path(
         "versions/<int:pk>/request-abolition/",

@@ -1,8 +1,6 @@
 """個人情報ファイルのページ: the list, a file, its draft, its history and its sheet."""
 
 from collections.abc import Iterable, Mapping
-from copy import copy
-from functools import partial
 from typing import Any
 
 from django.db.models import Exists, OuterRef, Q, QuerySet
@@ -18,14 +16,11 @@ from common.paging import ListPage, page_of
 from common.templatetags.ui import chip
 from common.templatetags.wording import wareki_plain
 from common.views import as_of
-from file_register import duties, listing, presenting, reading, services, sheets
-from file_register.forms import EditPersonalFileForm
+from file_register import duties, listing, presenting, sheets
 from file_register.kinds import UNDECIDED, FileStatus, PublicRegister
 from file_register.models import PersonalFile, PersonalFileVersion
 from file_register.search import VERSIONS
-from history import conflicts
-from history.conflicts import Difference
-from history.errors import DomainError, StaleEdit
+from history.errors import DomainError
 from organization import rules
 from organization.department_names import full_name_of
 from printing import output
@@ -36,7 +31,6 @@ from registry.custom_fields.lists import with_custom_columns
 from registry.misfits.queries import marks
 from registry.models import Activity
 from registry.procedure.lists import STATES, USUAL_STATE, state_conditions
-from registry.procedure.views import WholeEntryView
 from web.batches import print_as_job
 from web.columns import ASCENDING, NUMBER, Column, Kind, field_columns
 from web.filters import OWN, ChipFilter, LinkFilter, SearchFilter, count_each
@@ -173,28 +167,6 @@ def view_personalfile(request: HttpRequest, pk: int) -> HttpResponse:
     page = presenting.FilePage(request.user, file, asked.day, today, request.GET)
     context = page.context(request, asked) | {"misfits": marks(request.user, file, today)}
     return render(request, "file_register/personal_file.html", context)
-
-
-class EditPersonalFileView(WholeEntryView):
-    form_class = EditPersonalFileForm
-    service = partial(services.edit_personal_file, together=True)
-    context_object_name = "version"
-    success_message = "個人情報ファイルを保存しました。"
-    queryset = VERSION_ROWS
-
-    def get_back_url(self) -> str:
-        return reverse("view_personalfile", args=[self.object.file_id])
-
-    def form_options(self) -> dict[str, Any]:
-        return {"instance": copy(self.object)}
-
-    def perform(self, form: Any) -> Any:
-        lock = form.cleaned_data["lock"]
-        return self.call_service(values=form.values(), activities=form.chosen_activities(), lock=lock)
-
-    def compare(self, form: Any, conflict: StaleEdit) -> list[Difference]:
-        conflicts.refuse(form, conflict)
-        return reading.conflicts(form, conflict.current)
 
 
 def print_file_entry(request: HttpRequest, pk: int) -> HttpResponse:

@@ -29,7 +29,7 @@ class FormEntry:
     items: str = ""
     pk: int | None = None
     remove: bool = False
-    notice: tuple[str, str] | None = None  # 利用目的の明示: wording and exception; None leaves them as they are
+    notice: tuple[str, str] = ("", "")  # 利用目的の明示: wording and exception
 
 
 @transaction.atomic
@@ -55,8 +55,7 @@ def edit_collecting_forms(
 
 def _write(form: CollectingForm, entry: FormEntry, position: int, actor: Actor) -> None:
     before = (form.position, form.name, form.edition, form.items, form.notice, form.is_removed)
-    notice = entry.notice or form.notice
-    after = (position, entry.name.strip(), entry.edition.strip(), entry.items.strip(), notice, entry.remove)
+    after = (position, entry.name.strip(), entry.edition.strip(), entry.items.strip(), entry.notice, entry.remove)
     if entry.remove and form.pk is None:
         return
     if form.pk is not None and before == after:

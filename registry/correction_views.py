@@ -1,17 +1,26 @@
 """業務登録の訂正と取消し: the pages."""
 
+from copy import copy
 from dataclasses import replace
-from typing import Any
+from typing import Any, cast
 
-from registry import corrections
+from django.forms import BaseForm
+
+from history import conflicts
+from history.conflicts import Difference
+from history.errors import StaleEdit
+from registry import corrections, reading
 from registry.corrections import ACTIVITIES
+from registry.custom_fields.forms import custom_conflicts
 from registry.forms import EditActivityForm, LockForm
 from registry.misfits.leftovers import hung_on
+from registry.models import ActivityVersion
 from registry.paper_views import EditCollectingFormsView
 from registry.procedure import views
 from registry.procedure.forms import correction_reason
 from registry.procedure.remainders import Scope
-from registry.views import ActivityStepView, EditActivityView
+from registry.services import EDITABLE
+from registry.views import ActivityStepView, VersionFormView
 
 
 class CorrectActivityForm(EditActivityForm):
@@ -24,9 +33,21 @@ class CorrectCollectingFormsForm(LockForm):
     reason = correction_reason()
 
 
-class CorrectActivityView(views.CorrectView, EditActivityView):
+class CorrectActivityView(views.CorrectView, VersionFormView):
+    template_name = "registry/correct_entry.html"
     form_class = CorrectActivityForm
-    service: Any = corrections.correct_activity
+    service = corrections.correct_activity
+
+    def form_options(self) -> dict[str, Any]:
+        return {"instance": copy(self.object)}
+
+    def perform(self, form: CorrectActivityForm) -> object:
+        return self.call_service(values=form.values(), lock=form.cleaned_data["lock"])
+
+    def compare(self, form: BaseForm, conflict: StaleEdit) -> list[Difference]:
+        conflicts.refuse(form, conflict)
+        current = cast(ActivityVersion, conflict.current)
+        return conflicts.conflicts(form, current, EDITABLE, reading.shown) + custom_conflicts(form, current)
 
 
 class CorrectCollectingFormsView(views.CorrectView, EditCollectingFormsView):

@@ -192,7 +192,7 @@ def undo_activity_registration(version: ActivityVersion, *, reason: str, actor: 
 
 @transaction.atomic
 def correct_activity_abolition(
-    version: ActivityVersion, *, on: date, reason: str, actor: Actor, abolition_reason: str = ""
+    version: ActivityVersion, *, on: date, reason: str, actor: Actor, abolition_reason: str
 ) -> ActivityVersion:
     """業務の廃止の訂正."""
     write = Write(actor, ACTIVITIES.correct_abolition, reason)

@@ -22,7 +22,6 @@ from registry.models import ActivityStatus, ActivityVersion, Collection, FiledVe
 from registry.numbering import next_number
 from registry.procedure import filings
 from registry.procedure.forms import AbolitionForm, RegistrationForm, add_start, answer_field, day_field
-from registry.procedure.forms import ReasonForm as ReasonForm  # its first home
 from registry.purpose_notices.forms import NoticeFields
 from registry.services import EDITABLE, REQUIRED_TO_SUBMIT
 from web.forms import ECHO, StepForm, area
@@ -253,9 +252,7 @@ class CollectingFormLine(NoticeFields):
     def entry(self) -> FormEntry | None:
         """The service's argument; None for a line left empty."""
         given = dict(self.cleaned_data)
-        notice = tuple(given.pop(name, "") for name in NOTICE)
-        if any(self.add_prefix(name) in self.data for name in NOTICE):
-            given["notice"] = notice
+        given["notice"] = tuple(given.pop(name, "") for name in NOTICE)
         return FormEntry(**given) if given.get("name") or given.get("pk") else None
 
 

@@ -15,7 +15,6 @@ urlpatterns = in_menu(
     path("forms/", notice_views.CollectingFormListView.as_view(), name="collecting_form_list"),
     path("forms/<int:pk>/notice/", notice_views.EditPurposeNoticeView.as_view(), name="edit_purpose_notice"),
     path("<int:pk>/", views.view_activity, name="view_activity"),
-    path("versions/<int:pk>/edit/", views.EditActivityView.as_view(), name="edit_activity"),
     path("versions/<int:pk>/number/", views.NumberActivityView.as_view(), name="number_activity"),
     path(
         "versions/<int:pk>/request-abolition/",

@@ -1,6 +1,5 @@
 """業務登録のページ: read the request, ask the services, answer."""
 
-from copy import copy
 from datetime import date, timedelta
 from typing import Any
 
@@ -10,14 +9,10 @@ from django.urls import reverse
 from django.utils import timezone
 
 from common.views import as_of
-from history import conflicts
-from history.conflicts import Difference
-from history.errors import StaleEdit
 from organization.models import User
 from registry import impact_paper, offers, presenting, reading, services
 from registry.coming import timeline_of
-from registry.custom_fields.forms import custom_conflicts
-from registry.forms import AbolishActivityForm, EditActivityForm, NumberForm
+from registry.forms import AbolishActivityForm, NumberForm
 from registry.impact_subjects import of_activity
 from registry.misfits import leftovers
 from registry.misfits.queries import marks
@@ -56,23 +51,6 @@ class VersionFormView(ServiceFormView):
 
     def get_back_url(self) -> str:
         return reverse("view_activity", args=[self.object.activity_id])
-
-
-class EditActivityView(steps.WholeEntryView, VersionFormView):
-    form_class = EditActivityForm
-    service = services.edit_activity
-    success_message = "業務登録を保存しました。"
-
-    def form_options(self) -> dict[str, Any]:
-        return {"instance": copy(self.object)}
-
-    def perform(self, form: Any) -> Any:
-        return self.call_service(values=form.values(), lock=form.cleaned_data["lock"])
-
-    def compare(self, form: Any, conflict: StaleEdit) -> list[Difference]:
-        conflicts.refuse(form, conflict)
-        found = conflicts.conflicts(form, conflict.current, form._meta.fields, reading.shown)
-        return found + custom_conflicts(form, conflict.current)
 
 
 class ActivityStepView(VersionFormView):

@@ -6,7 +6,7 @@ The editors of 記録票 and 資料 have buffers of their own, which draw the sh
 """
 
 import re
-from collections.abc import Callable
+from collections.abc import Callable, Iterable
 from datetime import datetime, timedelta
 from hashlib import sha256
 from urllib.parse import urlsplit
@@ -43,6 +43,13 @@ def find(user: User, address: str, *, now: datetime) -> list[FormBuffer]:
     """The newest that `user` left in that form within KEPT_FOR, while they may still send it."""
     rows = FormBuffer.objects.filter(user=user, form=_digest(address), saved_at__gt=now - KEPT_FOR)
     return list(rows.order_by("-saved_at")[:OFFERED]) if is_open_to(user, address) else []
+
+
+def left_at(user: User, addresses: Iterable[str], *, now: datetime) -> list[tuple[str, FormBuffer]]:
+    """What `user` left in these forms, newest first. For a form whose page is gone: the caller checks permission."""
+    by_digest = {_digest(address): address for address in addresses}
+    rows = FormBuffer.objects.filter(user=user, form__in=by_digest, saved_at__gt=now - KEPT_FOR)
+    return [(by_digest[row.form], row) for row in rows.order_by("-saved_at")]
 
 
 def forget(user: User, opening: str) -> None:

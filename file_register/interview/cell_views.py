@@ -1,6 +1,5 @@
 """The pages behind a cell's 変更: of a draft, and of an entry in force, whose change they begin."""
 
-from functools import partial
 from typing import Any, cast
 
 from django.contrib import messages
@@ -11,13 +10,12 @@ from common.forms import WardModelForm
 from common.text import row_number
 from file_register.forms import PersonalFileForm
 from file_register.impact import of_file
-from file_register.interview import cell_forms, cells, forms, services
+from file_register.interview import cell_forms, cells, services
 from file_register.interview.comment_services import find_comment, reply_to_comment
 from file_register.interview.facts import Version
-from file_register.interview.shared_answers import visible_relatives
-from file_register.interview.steps import ACTIVITY, FILE, REPEATED, check_url, label_of, pages_of, steps_of, url_for
+from file_register.interview.steps import ACTIVITY, FILE, label_of, steps_of, url_for
 from file_register.interview.views import VersionView
-from history import conflicts, page_tokens
+from history import conflicts
 from history.errors import DomainError
 from registry import impact_paper
 from registry.cells import views
@@ -76,7 +74,7 @@ class EditCellView(VersionView):
 
 
 class ReplyView(views.ReplyView):
-    """To the comment `?comment=` on the URL's cell, else to its last."""
+    """To the comment `?comment=`."""
 
     object: Version
     kind = ACTIVITY
@@ -84,8 +82,8 @@ class ReplyView(views.ReplyView):
 
     def get_object(self) -> Version:
         version: Version = self.find(self.kind.model.objects.all())
-        comment = find_comment(version, self.kwargs["cell"], row_number(self.request.GET.get("comment", "")))
-        if comment is None:
+        comment = find_comment(version, row_number(self.request.GET.get("comment", "")))
+        if comment is None or comment.cell != self.kwargs["cell"]:
             raise Http404
         self.comment = comment
         return version
@@ -100,26 +98,20 @@ class ReplyView(views.ReplyView):
         return cells.cell_url(self.object, self.comment.cell)
 
     def perform(self, form: BaseForm) -> None:
-        is_released = page_tokens.FIELD not in self.request.POST
-        reply = form.cleaned_data["reply"]
-        self.call_service(cell=self.comment.cell, comment=self.comment.pk, reply=reply, may_replace=is_released)
+        self.call_service(comment=self.comment.pk, reply=form.cleaned_data["reply"])
 
 
 class ChangeView(VersionView):
-    """変更する: the sheet in force, and with `?cell=` that cell's question, the day and the reason.
-
-    A POST that names no cell is a released one, with all answers or with the reason alone.
-    """
+    """変更する: the sheet in force, and with `?cell=` that cell's question, the day and the reason."""
 
     submit_label = "次へ"
-    editor: cell_forms.CellEditor | None = None
     other_version: Version | None = None
 
     def get_object(self) -> Version:
         version: Version = self.find(self.kind.model.objects.all())
         self.key = self.request.GET.get("cell", "")
-        self.question = cells.find_question(version, self.key) if self.key else None
         self.shows_sheet = not self.key and self.request.method != "POST"
+        self.question = None if self.shows_sheet else cells.find_question(version, self.key)
         return version
 
     def get_template_names(self) -> list[str]:
@@ -133,43 +125,28 @@ class ChangeView(VersionView):
         if self.question:
             self.editor = cell_forms.CellEditor(form, self.object, self.question, self.user)
             self.blocks = self.editor.blocks
-            self.offered = self.editor.offered
-        elif not self.shows_sheet:
-            self._ask_as_released(form)
         add_start(form, self.object)
         form.fields["reason"] = text_box("変更の理由", 2)
-        form.fields["lock"] = IntegerField(widget=HiddenInput, required=False, initial=self.object.lock)
+        form.fields["lock"] = IntegerField(widget=HiddenInput, initial=self.object.lock)
         return form
 
     def has_own_lock(self) -> bool:
         """The form's lock is that of the version in force, while a colleague's change is in the draft."""
         return False
 
-    def _ask_as_released(self, form: WardModelForm) -> None:
-        pages = [] if self.is_released else pages_of(self.object)
-        asked = [question for page in pages for question in page.questions if question.key not in REPEATED]
-        self.blocks = forms.ask(form, self.object, asked)
-        forms.narrow(form, self.blocks)
-        relatives = visible_relatives(self.object, self.user)
-        self.offered = {other: label_of(other) for other in relatives if services.may_change(self.user, other)}
-        if self.offered:
-            form.fields["followers"] = cell_forms.followers_field(self.offered, [])
-
-    def _changes(self, form: BaseForm) -> dict[str, object]:
-        if not self.editor:
-            return cell_forms.changed_values(form, self.object, self.blocks)
+    def _changes(self) -> dict[str, object]:
         values = self.editor.changes()
         if self.key != "forms" and values.keys() <= {"has_my_number"}:
             raise DomainError("現在の内容と同じです。変更後の内容を入力してください。")
         return values
 
     def perform(self, form: BaseForm) -> Version:
-        change = partial(services.change_cell, lock=form.cleaned_data["lock"]) if self.key else services.change_filing
         try:
-            draft, followed = change(
+            draft, followed = services.change_cell(
                 self.object,
-                values=self._changes(form),
-                followers=cell_forms.ticked_followers(form, list(self.offered)),
+                values=self._changes(),
+                lock=form.cleaned_data["lock"],
+                followers=self.editor.followers,
                 reason=form.cleaned_data["reason"],
                 actor=self.user,
                 starts_on=form.cleaned_data.get("starts_on"),
@@ -191,9 +168,7 @@ class ChangeView(VersionView):
             return filings.page_of(result)
         if self.key == "forms":
             return cells.forms_url(result)
-        if self.key:
-            return cells.cell_url(result, self.key)
-        return url_for("edit", result) if self.is_released else check_url(result)
+        return cells.cell_url(result, self.key)
 
     def _other_wording(self, form: BaseForm) -> dict[str, Any]:
         """Show the other version's wording beside what was typed, and send the form to it next time."""
@@ -207,9 +182,8 @@ class ChangeView(VersionView):
         }
 
     def page_context(self, form: BaseForm) -> dict[str, Any]:
-        if not self.shows_sheet:
-            label = self.question.label if self.question else "登録内容"
-            return _page_context(self, label) | {"editor": self.editor} | self._other_wording(form)
+        if self.question:
+            return _page_context(self, self.question.label) | {"editor": self.editor} | self._other_wording(form)
         version = self.object
         if isinstance(version, ActivityVersion):
             touched = of_activity(version.activity, version.name)

@@ -13,7 +13,7 @@ from file_register import sheets as file_sheets
 from file_register.interview import forms
 from file_register.interview.cell_forms import CellEditor
 from file_register.interview.facts import Version
-from file_register.interview.steps import ACTIVITY, QUESTIONS, check_url, custom_questions, kind_of, url_for
+from file_register.interview.steps import ACTIVITY, QUESTIONS, check_url, custom_questions, kind_of, tab_of, url_for
 from file_register.models import PersonalFileVersion
 from file_register.reading import shown
 from organization.models import User
@@ -49,10 +49,6 @@ def find_question(version: Version, key: str) -> Question:
     if question := questions_of(version).get(key):
         return question
     raise Http404
-
-
-def tab_of(version: Version) -> str:
-    return f"{kind_of(version).code}-{version.pk}"
 
 
 def cell_url(version: Version, key: str) -> str:

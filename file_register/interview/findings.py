@@ -2,9 +2,9 @@
 
 from collections.abc import Iterator, Sequence
 
-from file_register.interview.cells import question_url, questions_of, tab_of
+from file_register.interview.cells import question_url, questions_of
 from file_register.interview.facts import Version, facts_of, files_of, is_same
-from file_register.interview.steps import is_new, lacks_keeping
+from file_register.interview.steps import is_new, lacks_keeping, tab_of
 from file_register.models import PersonalFileVersion
 from organization import modules
 from registry.cells.lines import Finding, FindingSpot, PlacedComment

@@ -6,7 +6,7 @@ from django import forms
 from django.http import QueryDict
 from django.utils import timezone
 
-from common import explicit_answers, persons
+from common import persons
 from common.forms import WardForm, WardModelForm
 from common.wareki import format_date
 from file_register import ordinance_categories
@@ -25,7 +25,6 @@ from registry.models import UNDECIDED, ActivityVersion
 from web.interview import CHIPS, Block, Question
 from web.routes import link_to
 
-MARK = "interview"  # a hidden field of every page; a released form does not send it
 _INCLUSION: dict[bool | None, str] = {True: "含む", False: "含まない"}
 
 
@@ -90,7 +89,6 @@ def ask(form: WardModelForm, version: Version, asked: Sequence[Question], *, is_
     """Word the fields of `form` as the questions. `is_strict`: what is needed may not be left for later."""
     asked = [one for one in asked if applies(one, version)]
     asked = [question for question in asked if question.key in form.fields or not custom_values.is_custom(question.key)]
-    asked = [question for question in asked if not _is_left_out(form, question)]
     keys = {question.key for question in asked}
     if "my_number" in keys:
         form.fields["has_my_number"] = inclusion_field("特定個人情報")
@@ -124,19 +122,9 @@ def _ask_about_ordinance(form: WardModelForm, version: Version, *, is_strict: bo
         required=is_strict or not form.is_bound,
         widget=forms.RadioSelect(CHIPS),
     )
-    if is_new(version) and not ordinance_categories.defines_none(timezone.localdate()):
-        explicit_answers.ask(form.fields[name], required=False)
-        if not (version.lock or getattr(version, name)):
-            form.initial[name] = None
-
-
-def _is_left_out(form: forms.BaseForm, question: Question) -> bool:
-    """A program that was written before a question existed does not send it, and must not clear its answer."""
-    is_newer = question.key in ("entry_start", "ordinance_sensitive")
-    if not (is_newer and form.is_bound):
-        return False
-    name = question.fields[0]
-    return name not in form.data and not explicit_answers.was_asked(form, name)
+    is_unanswered = is_new(version) and not (version.lock or getattr(version, name))
+    if is_unanswered and not ordinance_categories.defines_none(timezone.localdate()):
+        form.initial[name] = None
 
 
 def _block(form: forms.BaseForm, version: Version, question: Question) -> Block:
@@ -144,7 +132,7 @@ def _block(form: forms.BaseForm, version: Version, question: Question) -> Block:
     more = [form[name] for name in question.more if name in form.fields]
     said = text_of(version, question) if question.when == "drafted" else ""
     if question.key == "ordinance_sensitive" and is_new(version):
-        if explicit_answers.marker(fields[0]):
+        if not ordinance_categories.defines_none(timezone.localdate()):
             said = ""
         elif not fields[0].initial:
             said += "（条例に定めがないため）"

@@ -1,6 +1,5 @@
 """An activity and its files are handed on, approved, registered and returned on their sheets."""
 
-import builtins
 from copy import copy
 from functools import cached_property
 from typing import Any, cast
@@ -9,19 +8,18 @@ from django.forms import BaseForm
 from django.http import HttpRequest, HttpResponse, HttpResponseBase
 
 from common.municipality import localize
-from common.views import go_to
 from common.wareki import format_date
 from file_register import duties
-from file_register.interview import forms
-from file_register.interview.cell_forms import ReturnForm
-from file_register.interview.cells import AnswerLine, AnswerSheet, placed_comments, question_url, tab_of
-from file_register.interview.comment_services import comment_on_cell, return_filing
+from file_register.interview.cells import AnswerLine, AnswerSheet, placed_comments, question_url
+from file_register.interview.comment_services import comment_on_cell
 from file_register.interview.facts import Version
 from file_register.interview.findings import findings_of
 from file_register.interview.services import may_change
-from file_register.interview.steps import ACTIVITY, Kind, kind_of, url_for
+from file_register.interview.steps import ACTIVITY, Kind, kind_of, tab_of
+from file_register.interview.unsaved import unsaved_text
 from file_register.models import PersonalFileVersion
 from history.approvals import LAST_RETURN, Line, approval_lines, as_returned, change_reasons
+from history.errors import DomainError
 from organization import rules
 from organization.http import SignedInRequest
 from organization.paper_approvals import PaperApprovalMissing, works_alone
@@ -39,7 +37,6 @@ from registry.procedure import filings
 from registry.procedure.approvals import OwnerChanged, require_same_owner
 from registry.procedure.views import handed_on_message, links_to, registered_message
 from registry.views import ending_context
-from web.editing import ServiceFormView
 from web.forms import StepForm
 from web.paper_approvals import PaperApprovalForm
 
@@ -133,16 +130,14 @@ class HandOnView(FilingView):
     def get_object(self) -> Version:
         version = super().get_object()
         self.is_alone = works_alone(self.user)
-        self.is_released = self.request.method == "POST" and forms.MARK not in self.request.POST
-        self.completes = self.is_alone and not self.is_released
-        self.paper = PaperApprovalForm(self.request) if self.completes else None
+        self.paper = PaperApprovalForm(self.request) if self.is_alone else None
         return version
 
     def get_form_class(self) -> type[BaseForm]:
-        return FilingRegistrationForm if self.completes else StepForm
+        return FilingRegistrationForm if self.is_alone else StepForm
 
     def form_options(self) -> dict[str, Any]:
-        return {"version": self.object} if self.completes else {}
+        return {"version": self.object} if self.is_alone else {}
 
     def form_valid(self, form: BaseForm) -> HttpResponse:
         try:
@@ -154,19 +149,21 @@ class HandOnView(FilingView):
             return self.form_invalid(form)
 
     def perform(self, form: BaseForm) -> Version:
-        if self.completes:  # on a copy: after a refusal the page shows the draft
+        if self.filing.open:
+            raise DomainError("未対応のコメントがあります。修正するか、修正しない理由を回答してください。")
+        if self.is_alone:  # on a copy: after a refusal the page shows the draft
             return filings.complete(copy(self.object), actor=self.user, **form.cleaned_data)
         return self.call_service()
 
     def get_success_message(self, result: Version) -> str:
-        if self.completes:
+        if self.is_alone:
             return registered_message(result, "登録しました。")
         return handed_on_message(self.user, result)
 
     def get_next_url(self, result: Version) -> str:
-        if self.completes:
+        if self.is_alone:
             return filings.landing_url(result)
-        return url_for("register", result) if self.is_alone else self.get_back_url()
+        return self.get_back_url()
 
     def get_button(self) -> tuple[str, str]:
         """Its label, and what follows."""
@@ -186,6 +183,7 @@ class HandOnView(FilingView):
             "follows": localize(follows),
             "may_add_file": kind_of(lead) is ACTIVITY and rules.may(self.user, "create_personal_file"),
             "return_reason": "" if lead.return_reason == SEE_COMMENTS else lead.return_reason,
+            "unsaved": unsaved_text(self.user, [sheet.version for sheet in editable]),
             "missing": [question_url(sheet.version, key) for sheet in editable for key in sheet.missing],
         }
 
@@ -247,34 +245,3 @@ def review_filing(request: HttpRequest, pk: int, kind: Kind) -> HttpResponseBase
     is_with_head = kind.model.objects.filter(pk=pk, status=ActivityStatus.AWAITING_HEAD).exists()
     view = ApproveView if is_with_head else RegisterView
     return view.as_view(kind=kind)(request, pk=pk)
-
-
-class ReturnView(ServiceFormView):
-    """The review has 差戻し. This route keeps its POST, which brings its comments along."""
-
-    object: Version
-    kind = ACTIVITY
-    service = return_filing
-    form_class = ReturnForm
-    submit_label = "差戻し"
-    is_destructive = True
-    success_message = "所管課へ差し戻しました。"
-
-    def get_object(self) -> Version:
-        version: Version = self.find(self.kind.model.objects.all())
-        return version
-
-    def get(self, request: HttpRequest, *args: builtins.object, **kwargs: builtins.object) -> HttpResponse:
-        is_with_head = self.object.status == ActivityStatus.AWAITING_HEAD
-        return go_to(request, url_for("approve" if is_with_head else "register", self.object))
-
-    def form_options(self) -> dict[str, Any]:
-        sheets = [AnswerSheet(part) for part in filings.parts_of(self.object) if part.status in HANDED_ON]
-        lines = {f"comment-{sheet.tab}-{line.key}": line for sheet in sheets for line in sheet.all_lines if line.url}
-        return {"lines": {name: line for name, line in lines.items() if name in self.request.POST}}
-
-    def get_breadcrumbs(self) -> list[str]:
-        return [self.object.name, self.get_back_url()]
-
-    def get_back_url(self) -> str:
-        return filings.page_of(self.object)

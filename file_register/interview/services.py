@@ -52,9 +52,7 @@ def start_file(
     given = _with_kind(values)
     for activity in current(ActivityVersion.objects.filter(activity__in=used_by[:1]), "activity_id"):
         given = facts_of(activity) | {name: value for name, value in given.items() if value not in ("", None)}
-    file = files.create_personal_file(
-        department=department, values=given, activities=used_by, together=True, token=token, actor=actor
-    )
+    file = files.create_personal_file(department=department, values=given, activities=used_by, token=token, actor=actor)
     _count(file, given.get("persons", ""), actor)
     return file
 
@@ -98,16 +96,23 @@ def answer_questions(
 
 
 @transaction.atomic
-def change_filing(
+def change_cell(
     version: Version,
     *,
     values: Mapping[str, Any],
+    lock: int,
     followers: Sequence[Version],
     reason: str,
     actor: Actor,
     starts_on: date | None = None,
 ) -> tuple[Version, list[Version]]:
-    """The draft of a change with `values`, and the drafts of those `followers` that held a value which changes."""
+    """Return the draft of a change with `values`, and the drafts of the `followers` that held a value which changes.
+
+    `values` were typed over the text of `version`. Raises as `version_to_change`.
+    """
+    version = locked(version, actor, f"revise_{kind_of(version).code}")
+    retyped = [name for name in values if name not in ("has_sensitive", "has_my_number")]  # these are asked afresh
+    version_to_change(version, lock=lock, starts_on=starts_on, read_cell=lambda read: answers_of(read, retyped))
     day = starts_on or version.valid_from
     followers = [timeline_of(one).base(one, max(day or date.min, timezone.localdate())) for one in followers]
     before, own, waiting = facts_of(timeline_of(version).base(version, starts_on)), dict(values), {}
@@ -116,24 +121,6 @@ def change_filing(
         waiting["persons"] = own.pop("persons")  # as the file's `coming_count`
     draft = _change(version, own, reason, None, actor, starts_on)
     return draft, _carry(draft, before, facts_of(draft) | waiting, followers, reason, actor)
-
-
-@transaction.atomic
-def change_cell(
-    version: Version,
-    *,
-    values: Mapping[str, Any],
-    lock: int | None,
-    followers: Sequence[Version],
-    reason: str,
-    actor: Actor,
-    starts_on: date | None = None,
-) -> tuple[Version, list[Version]]:
-    """Do as `change_filing`, for `values` that were typed over the text of `version`. Raises as `version_to_change`."""
-    version = locked(version, actor, f"revise_{kind_of(version).code}")
-    retyped = [name for name in values if name not in ("has_sensitive", "has_my_number")]  # these are asked afresh
-    version_to_change(version, lock=lock, starts_on=starts_on, read_cell=lambda read: answers_of(read, retyped))
-    return change_filing(version, values=values, followers=followers, reason=reason, actor=actor, starts_on=starts_on)
 
 
 def _carry(
@@ -176,9 +163,7 @@ def _save(draft: Version, values: Mapping[str, Any], lock: int, actor: Actor) ->
     if isinstance(draft, ActivityVersion):
         return activities.edit_activity(draft, values=dict(values), lock=lock, actor=actor)
     used_by = values.get("activities")
-    saved = files.edit_personal_file(
-        draft, values=_with_kind(values), activities=used_by, together=True, lock=lock, actor=actor
-    )
+    saved = files.edit_personal_file(draft, values=_with_kind(values), activities=used_by, lock=lock, actor=actor)
     _count(saved, values.get("persons", ""), actor)
     return saved
 

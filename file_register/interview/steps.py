@@ -37,7 +37,6 @@ class Kind:
 
 
 CUSTOM_PAGE = "custom"
-REPEATED = ("entry_name", "entry_start")  # for a file that skips its first page, which asks the same
 QUESTIONS = read_questions("filing", Question)
 _PAGES = read_pages("filing", QUESTIONS)
 ACTIVITY = Kind(
@@ -75,6 +74,10 @@ def pages_of(version: Version) -> list[Page[Question]]:
 def url_for(verb: str, version: Version, *args: str) -> str:
     """Of the route that does `verb` to this kind."""
     return reverse(f"{verb}_{kind_of(version).code}", args=[version.pk, *args])
+
+
+def tab_of(version: Version) -> str:
+    return f"{kind_of(version).code}-{version.pk}"
 
 
 def label_of(version: Version) -> str:

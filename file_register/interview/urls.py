@@ -2,7 +2,7 @@
 
 from django.urls import URLPattern, path
 
-from file_register.interview import cell_views, review, views
+from file_register.interview import cell_views, review, unsaved, views
 from file_register.interview.steps import ACTIVITY, FILE, Kind
 from web.menu import in_menu
 
@@ -18,7 +18,7 @@ def _pages(kind: Kind, prefix: str, create: type[views.QuestionsView]) -> list[U
         path(f"{version}/approve/", review.ApproveView.as_view(kind=kind), name=f"approve_{code}"),
         path(f"{version}/register/", review.RegisterView.as_view(kind=kind), name=f"register_{code}"),
         path(f"{version}/review/", review.review_filing, {"kind": kind}, name=f"review_{code}"),
-        path(f"{version}/return/", review.ReturnView.as_view(kind=kind), name=f"return_{code}"),
+        path(f"{version}/discard/", unsaved.discard_buffer, {"kind": kind}, name=f"discard_buffer_of_{code}"),
         path(f"{version}/cells/<slug:cell>/", cell_views.EditCellView.as_view(kind=kind), name=f"edit_cell_of_{code}"),
         path(f"{version}/cells/<slug:cell>/reply/", cell_views.ReplyView.as_view(kind=kind), name=f"reply_on_{code}"),
         path(f"{version}/revise/", cell_views.ChangeView.as_view(kind=kind), name=f"revise_{code}"),

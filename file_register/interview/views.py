@@ -28,10 +28,8 @@ from file_register.interview.steps import (
     pages_of,
     resume_url,
     steps_of,
-    url_for,
 )
 from file_register.models import PersonalFileVersion
-from file_register.services import create_personal_file
 from organization import modules, rules
 from organization.http import SignedInRequest
 from organization.models import Department, Role
@@ -54,13 +52,8 @@ class QuestionsView(ServiceFormView):
     blocks: list[Block]
 
     @property
-    def is_released(self) -> bool:
-        """Whether a program has sent the form that this route had before the interview."""
-        return self.request.method == "POST" and forms.MARK not in self.request.POST
-
-    @property
     def is_strict(self) -> bool:
-        return not self.is_released and goes_on(self.request)
+        return goes_on(self.request)
 
     def noted_blocks(self) -> list[tuple[Block, str]]:
         """Return each question with the line that stands under it."""
@@ -89,7 +82,7 @@ class CreateActivityView(QuestionsView):
         if self.kind is FILE:
             form.fields["activity"] = forms.activity_field(self.user)
         self.blocks = forms.ask(form, self.kind.model(), self.kind.pages[0].questions, is_strict=self.is_strict)
-        forms.narrow(form, self.blocks, "department", "token", *self.request.POST)
+        forms.narrow(form, self.blocks, "department", "token")
         return form
 
     def perform(self, form: BaseForm) -> Version:
@@ -97,8 +90,6 @@ class CreateActivityView(QuestionsView):
         return self.call_service(department=given["department"], values=given, token=given["token"])
 
     def get_next_url(self, result: Version) -> str:
-        if self.is_released:
-            return filings.page_of(result) if self.kind is ACTIVITY else url_for("edit", result)
         return paused(self.request) or Step(result, self.kind.pages[1]).url
 
     def get_back_url(self) -> str:
@@ -118,10 +109,7 @@ class CreatePersonalFileView(CreateActivityView):
     def perform(self, form: BaseForm) -> Version:
         given = form.cleaned_data
         used_by = [*([given["activity"].activity] if given.get("activity") else []), *given.get("activities", [])]
-        same = {"department": given["department"], "values": given, "token": given["token"]}
-        if self.is_released:  # which takes nothing over from the 業務
-            return create_personal_file(activities=used_by, together=True, actor=self.user, **same)
-        return self.call_service(used_by=used_by, **same)
+        return self.call_service(department=given["department"], values=given, used_by=used_by, token=given["token"])
 
 
 class VersionView(QuestionsView):
@@ -140,7 +128,7 @@ class VersionView(QuestionsView):
 
 
 class AnswerView(VersionView):
-    """One page of a draft. With `?checking`, as released links have it, it leads back to 回答の確認."""
+    """One page of a draft."""
 
     service = services.answer_questions
 
@@ -161,9 +149,7 @@ class AnswerView(VersionView):
         menu_counts.keep(self.request)
 
     def get_next_url(self, result: None) -> str:
-        """On the way back to 回答の確認 lie the pages of a file that the answer has added."""
-        end = resume_url if "checking" in self.request.GET else check_url
-        return next_url(self.request, self.step, steps_of(self.object), lambda: end(self.object))
+        return next_url(self.request, self.step, steps_of(self.object), lambda: check_url(self.object))
 
     def page_context(self, form: BaseForm) -> dict[str, Any]:
         decision = None

@@ -188,7 +188,7 @@ def undo_file_withdrawal(version: PersonalFileVersion, *, reason: str, actor: Ac
 
 @transaction.atomic
 def correct_file_abolition(
-    version: PersonalFileVersion, *, on: date, reason: str, actor: Actor, abolition_reason: str = ""
+    version: PersonalFileVersion, *, on: date, reason: str, actor: Actor, abolition_reason: str
 ) -> PersonalFileVersion:
     """個人情報ファイルの廃止の訂正."""
     write = Write(actor, FILES.correct_abolition, reason)

@@ -43,12 +43,11 @@ def create_personal_file(
     actor: Actor,
     activities: Iterable[Activity] = (),
     source_note: str = "",
-    together: bool = False,
 ) -> PersonalFileVersion:
     """個人情報ファイルの起案: a file and its first draft, for the businesses `activities`.
 
     Items of the 単票 that `values` leaves out start with what the department and the ward's policy of today say. The
-    same `token` again gives the first one back. `together`: it is filed with that business which is not registered yet.
+    same `token` again gives the first one back. It is filed with that business which is not registered yet.
     Raises NotPermitted, ValidationError.
     """
     rules.require(actor, "create_personal_file", department)
@@ -61,7 +60,7 @@ def create_personal_file(
     version = PersonalFileVersion(file=file, department=department, source_note=source_note, **filled)
     custom_values.fill(version, values)
     activities = list(activities)
-    version.filed_with = _lead_among(activities, version) if together else None
+    version.filed_with = _lead_among(activities, version)
     version.store_as(actor, action="create_personal_file")
     link_activities(version, activities, actor=actor, action="create_personal_file")
     return version
@@ -75,11 +74,9 @@ def edit_personal_file(
     lock: int,
     actor: Actor,
     activities: Iterable[Activity] | None = None,
-    together: bool = False,
 ) -> PersonalFileVersion:
     """個人情報ファイルの編集: save what was typed into a draft; `activities` None leaves the links as they are.
 
-    `together`: as for `create_personal_file`.
     Raises NotPermitted, ValidationError, StaleEdit when somebody saved in between.
     """
     version = locked(version, actor, "edit_personal_file", ["file", "replaces"])
@@ -91,7 +88,7 @@ def edit_personal_file(
     if activities is not None:
         activities, lead = list(activities), version.filed_with
         stays = lead is not None and (lead.activity in activities or lead.ends_on is not None)
-        version.filed_with = (_lead_among(activities, version) if together else None) or (lead if stays else None)
+        version.filed_with = _lead_among(activities, version) or (lead if stays else None)
     for name, value in only_editable(values).items():
         setattr(version, name, value)
     custom_values.fill(version, values)

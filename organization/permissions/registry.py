@@ -78,6 +78,7 @@ REGISTRY = {
     "edit_cell_of_activity": Rule("業務登録票の欄の変更", _ANSWER, only=EDITS),
     "review_activity": Rule("業務登録の審査", _RETURN, only=EDITS),
     "reply_on_activity": Rule("業務登録のコメントへの回答", _ANSWER, only=EDITS),
+    "discard_buffer_of_activity": Rule("業務登録の一時保存の破棄", _ANSWER, only=EDITS),
     "resume_activity": Rule("業務登録の入力の再開", _SEE_ACTIVITY),
     "choose_change": page("変更する業務・ファイルの選択", *DEPARTMENT, Role.OFFICE),
     "edit_collecting_forms": Rule(
@@ -191,6 +192,7 @@ FILES = {
     "edit_cell_of_personal_file": Rule("単票の欄の変更", _ANSWER, only=EDITS),
     "review_personal_file": Rule("個人情報ファイルの審査", _RETURN, only=EDITS),
     "reply_on_personal_file": Rule("個人情報ファイルのコメントへの回答", _ANSWER, only=EDITS),
+    "discard_buffer_of_personal_file": Rule("個人情報ファイルの一時保存の破棄", _ANSWER, only=EDITS),
     "resume_personal_file": Rule("個人情報ファイルの入力の再開", _SEE_ACTIVITY),
     "submit_personal_file": Rule("個人情報ファイルの提出", _DRAFT_FILE, reverse="return_personal_file"),
     "approve_personal_file": Rule("個人情報ファイルの課長承認", _APPROVE, reverse="return_personal_file"),

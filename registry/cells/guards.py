@@ -25,13 +25,13 @@ class OtherVersion(DomainError):
 
 
 def version_to_change(
-    opened: Version, *, lock: int | None, starts_on: date | None, read_cell: Callable[[Version], object]
+    opened: Version, *, lock: int, starts_on: date | None, read_cell: Callable[[Version], object]
 ) -> Version:
     """Return the version in force on `starts_on`. Raises StaleEdit, and OtherVersion if its cell reads otherwise.
 
-    `lock` is that of `opened` when its cell was shown. A released POST has none.
+    `lock` is that of `opened` when its cell was shown.
     """
-    if lock is not None and lock != opened.serializable_value("lock"):
+    if lock != opened.serializable_value("lock"):
         raise StaleEdit(opened)
     base: Version = timeline_of(opened).base(opened, starts_on)
     if base != opened and read_cell(base) != read_cell(opened):

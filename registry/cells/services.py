@@ -23,13 +23,13 @@ def end_review(comments: Iterable[Comment], write: Write, *, is_returned: bool) 
             comment.store_as(write.actor, action=write.action, reason=write.reason, state=state)
 
 
-def store_reply(comment: Comment | None, *, reply: str, actor: Actor, action: str, may_replace: bool = False) -> None:
+def store_reply(comment: Comment | None, *, reply: str, actor: Actor, action: str) -> None:
     """修正せずに回答. The same reply may be sent twice. Raises DomainError where none is awaited, or another stands."""
     if comment is None or comment.state not in (CommentState.OPEN, CommentState.DONE):
         raise DomainError("回答するコメントがありません。「回答の確認」で、コメントを確認してください。")
     if comment.reply == reply:
         return
-    if comment.reply and not may_replace:
+    if comment.reply:
         raise DomainError(
             f"このコメントには、既に「{comment.reply}」と回答しています。「回答の確認」に戻ってください。"
         )

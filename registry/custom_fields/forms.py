@@ -13,7 +13,7 @@ from web.forms import area
 
 
 def add_custom_fields(form: WardModelForm) -> None:
-    """A POST that does not know a field gets no such field, so its value stays."""
+    """A field that was defined after the page was opened is left out, so that it is neither required nor emptied."""
     version = form.instance
     for field in values.fields_of(version):
         if not form.is_bound or field.name in form.data or explicit_answers.was_asked(form, field.name):

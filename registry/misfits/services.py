@@ -21,7 +21,7 @@ class MisfitChanged(DomainError):
 
 
 @transaction.atomic
-def dismiss_misfit(row: Any, *, rule: str, reason: str, actor: Actor, fact: str = "") -> Dismissal:
+def dismiss_misfit(row: Any, *, rule: str, fact: str, reason: str, actor: Actor) -> Dismissal:
     """Dismiss what the rule of this code says of `row`; `fact` is that of the misfit as it was shown.
 
     Raises MisfitChanged, ReasonRequired.
@@ -32,7 +32,7 @@ def dismiss_misfit(row: Any, *, rule: str, reason: str, actor: Actor, fact: str 
         raise MisfitChanged("この事項は、既に対応不要とされています。")
     if misfit.is_blocking:
         raise MisfitChanged(f"手続を進められなくなるため、対応不要にはできません。{misfit.words}")
-    if fact and fact != present:
+    if fact != present:
         raise MisfitChanged("この事項の内容が変わりました。ページを開き直して、確認してください。")
     key = {"rule": code, "case": case, "fact": present}
     dismissal = Dismissal.objects.filter(**key).first() or Dismissal(**key)

@@ -74,6 +74,7 @@ class MisfitListView(ListView):
 
 
 class DismissForm(ReasonForm):
+    # Empty on the page of a misfit that is gone, which the service then says.
     fact = forms.CharField(label="点検した内容", widget=forms.HiddenInput, required=False)
 
 

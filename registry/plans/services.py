@@ -32,9 +32,7 @@ from registry.coming import (
     timeline_of,
 )
 from registry.models import HANDED_ON, Activity, PlanChange
-from registry.plans.members import PlanGone as PlanGone
-from registry.plans.members import member_for, require_unchanged, version_for, why_outdated
-from registry.plans.members import plans_of as plans_of
+from registry.plans.members import member_for, plans_of, require_unchanged, version_for, why_outdated
 from registry.procedure import corrections
 from registry.procedure.filings import goes_to_head
 from registry.procedure.registers import Register
@@ -98,23 +96,23 @@ def submit_plan_change(
     plan: Plan,
     *,
     on: date | None,
+    chosen: Collection[str],
     reason: str,
     actor: Actor,
-    chosen: Collection[str] | None = None,
     last_days: Mapping[str, date | None] | None = None,
     is_duplicate: bool = False,
     written: PartialDate | None = None,
 ) -> PlanChange:
     """予定の変更の申請: move `plan` to `on`, or with None call it off; `chosen` are the keys of what goes with it.
 
-    Without `chosen`, an activity takes all of `together` along. `last_days` gives, by key, the new ends of sheets whose
-    start moves. `is_duplicate` calls off the whole entry. `written` is the month that begins with `on`, where no day is
-    known. Raises OfficeOnly, and whatever its acceptance would today.
+    `last_days` gives, by key, the new ends of sheets whose start moves. `is_duplicate` calls off the whole entry.
+    `written` is the month that begins with `on`, where no day is known.
+    Raises OfficeOnly, and whatever its acceptance would today.
     """
     timeline = plan.timeline
     today = timezone.localdate()
     _, *others = together(plan, calls_off=on is None, is_duplicate=is_duplicate)
-    plans = [plan, *(other for other in others if (timeline.rank == 0 if chosen is None else other.key in chosen))]
+    plans = [plan, *(other for other in others if other.key in chosen)]
     _lock_entries(member.version for member in plans)
     locked(plan.version, actor, SUBMIT)
     if on is None and plan.follows_end:

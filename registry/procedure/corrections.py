@@ -139,12 +139,12 @@ def strike_out(register: Register, version: Any, write: Write) -> None:
 
 
 def correct_abolition(register: Register, version: Any, write: Write, *, on: date, abolition_reason: str) -> Any:
-    """廃止の訂正: its day, and its reason unless that is empty. Raises BuiltUpon, NothingCorrected, ValidationError."""
+    """廃止の訂正: its day and its reason. Raises BuiltUpon, NothingCorrected, ValidationError."""
     last = register.last(register.locked(version, write))
     old, old_reason = register.abolition(last)
     if old is None:
         raise effects.BuiltUpon(_NOT_ABOLISHED)
-    reason = abolition_reason.strip() or old_reason
+    reason = abolition_reason.strip()
     if (on, reason) == (old, old_reason):
         raise NothingCorrected
     register.set_end(last, on, reason, write)

@@ -173,13 +173,13 @@ def register_companions(lead: FiledVersion, *, on: date, **arguments: Any) -> No
 
 
 @transaction.atomic
-def complete(version: Version, *, on: date, actor: Actor, publish: bool = True, **options: Any) -> Version:
+def complete(version: Version, *, on: date, actor: Actor, **options: Any) -> Version:
     """The only officer's one step, from any state to the publication. Raises PaperApprovalMissing, and as each step."""
     for status, step in ((Status.DRAFT, hand_on), (Status.AWAITING_HEAD, approve)):
         version.refresh_from_db()
         if waiting := [part for part in parts_of(version) if part.status == status]:
             step(waiting[0], actor=actor)
-    return register(version, on=on, actor=actor, publish=publish, **options)
+    return register(version, on=on, actor=actor, **options)
 
 
 def _locked(version: Version, actor: Actor, step: str) -> tuple[Version, list[Any]]:

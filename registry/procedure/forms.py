@@ -70,9 +70,9 @@ class AbolitionForm(DatedForm, ReasonForm):
 
 
 def add_start(form: Any, version: Any) -> None:
-    """The form of a change asks from when; a released one does not send it."""
+    """The form of a change asks from when."""
     is_change = version.replaces_id if version.valid_from is None else "lock" not in form.fields
-    if is_change and (not form.is_bound or "starts_on" in form.data):
+    if is_change:
         words = "例：R9.4.1。この日から、変更後の内容になります。空欄の場合は、登録の日からです。"
         form.fields["starts_on"] = day_field("変更する日", words, required=False)
         is_coming = version.valid_from and version.valid_from > timezone.localdate()

@@ -117,10 +117,12 @@ class EntryPage:
             return {}
         is_returned = self.pending.return_reason and not self.pending.ends_on
         submit_label = "差戻しに対応" if is_returned else _submit_label()
+        is_with_head = self.pending.status == ActivityStatus.AWAITING_HEAD
+        review = self.register.approve if is_with_head else self.register.register
         return {
             **({} if self.pending.ends_on else self.editors),
             self.register.withdraw: Button("取下げ", icon="dash"),
-            self.register.send_back: Button("差戻し", "btn-d", "back"),
+            self.register.send_back: Button("差戻し", "btn-d", "back", route=review),
             self.register.submit: Button(submit_label, "btn-p", "chev"),
             self.register.approve: Button("確認して承認", "btn-p", "check"),
             self.register.register: Button("登録", "btn-p", "check"),

@@ -3,11 +3,9 @@
 from dataclasses import replace
 from typing import Any
 
-from django.http import HttpRequest, HttpResponse
-from django.utils import timezone
+from django.http import HttpResponse
 
 from common.municipality import localize
-from common.views import go_to
 from organization import rules
 from organization.models import User
 from organization.paper_approvals import works_alone
@@ -17,7 +15,6 @@ from registry.procedure.forms import CorrectAbolitionForm, CorrectDayForm, Reaso
 from registry.procedure.registers import Register
 from registry.procedure.remainders import Scope, remainders
 from registry.procedure.steps import Status
-from signin import buffering
 from web.editing import ServiceFormView
 
 
@@ -95,20 +92,8 @@ class RequestAbolitionView(AbolishView):
         return its.url(result, its.register if rules.may_on(self.user, its.register, result) else "")
 
 
-class WholeEntryView(ServiceFormView):
-    """The released editor of all fields. A draft is edited on its sheet, so only unsaved input has a page here."""
-
-    template_name = "registry/whole_entry.html"
-
-    def get(self, request: HttpRequest, *args: Any, **kwargs: Any) -> HttpResponse:
-        is_draft = self.object.status == Status.DRAFT
-        if is_draft and not buffering.find(self.user, f"{request.path}#0", now=timezone.now()):
-            return go_to(request, filings.action(self.object, "submit"), pk=self.object.pk)
-        return super().get(request, *args, **kwargs)
-
-
 class CorrectView(ServiceFormView):
-    """Put before a register's editor, whose form gets a `reason`."""
+    """誤記の訂正. Its form has a `reason`, which the service gets."""
 
     heading = "誤記の訂正"
     explanation = (

@@ -76,9 +76,9 @@ def test_deciding_on_small_files_needs_a_basis_and_leaves_the_counter_to_the_set
     assert "file-policies" not in [setting.code for setting in open_settings(office.user)]
 
 
-def test_a_released_post_without_the_tick_still_says_no(office):
-    office.post("/masters/file-policies/new/", {"basis": "見本の要綱", "lock": 0})
-    assert FilePolicy.objects.get().publishes_small is False
+def test_the_publication_of_small_files_must_be_answered(office):
+    refused = office.post("/masters/file-policies/new/", {"basis": "見本の要綱", "lock": 0})
+    assert (refused.status_code, FilePolicy.objects.exists()) == (422, False)
 
 
 def test_a_first_row_asks_what_an_unticked_box_would_decide(office):

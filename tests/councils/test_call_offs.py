@@ -50,7 +50,7 @@ def test_a_plan_that_is_called_off_is_offered_until_the_council_is_told():
     meeting = sitting(members=0, term=item.meeting.term, held_on=TODAY)
     assert matters.waiting(TODAY) == []
     plan = plan_of(the_record(item.proposal), LATER)
-    accept_plan_change(submit_plan_change(plan, on=None, reason=REASON, actor=office), actor=office)
+    accept_plan_change(submit_plan_change(plan, on=None, chosen=[], reason=REASON, actor=office), actor=office)
 
     (task,) = tasks(office, "papers_to_report")
     visitor = Visitor(office)

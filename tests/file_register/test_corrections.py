@@ -95,7 +95,7 @@ def test_an_undone_abolition_publishes_again_what_was_struck_out_because_of_it(v
 def test_an_undone_abolition_publishes_again_also_after_its_day_was_corrected(version):
     services.abolish_personal_file(version, on=LATER, **WHY)
     services.remove_file_entry(version.file, on=LATER, **WHY)
-    services.correct_file_abolition(version, on=LATER.replace(year=LATER.year + 1), **WHY)
+    services.correct_file_abolition(version, on=LATER.replace(year=LATER.year + 1), abolition_reason="終了", **WHY)
     services.undo_file_abolition(version, **WHY)
     assert duty(version) is None
 

@@ -27,7 +27,8 @@ def call(department, actor, its_token=None, **more):
 
 
 def sent(department, **changed):
-    return SHORT | {"department": department.pk, "token": token(), "activities": ""} | changed
+    asked = {"name": VALUES["name"], "keeping": "computer", "persons": "1,234人", "activities": ""}
+    return asked | {"department": department.pk, "token": token()} | changed
 
 
 def test_makes_a_draft_with_its_businesses_and_one_history_row_each(ward):
@@ -71,9 +72,8 @@ def test_page_leads_to_the_draft_where_the_rest_is_filled_in(ward):
     client = ward.client("担当")
     answer = client.post(URL, sent(ward.department, activities="１３０９－１４"))
     version = PersonalFile.objects.get().versions.get()
-    assert answer["Location"] == reverse("edit_personal_file", args=[version.pk])
+    assert answer["Location"] == reverse("answer_personal_file", args=[version.pk, "entry"])
     assert [row.number for row in version.activities] == ["1309-14"]
-    assert client.get(answer["Location"])["Location"] == reverse("submit_personal_file", args=[version.pk])
 
 
 def test_page_sent_twice_makes_one_file(ward):
@@ -93,7 +93,7 @@ def test_page_keeps_wrong_input_and_says_what_is_wrong_beside_the_field(ward):
             answer = client.post(URL, sent(ward.department, **{field: typed}))
             assert answer.status_code == 422
             assert message in " ".join(answer.context["form"].errors[field])
-            assert VALUES["scope"] in answer.content.decode()
+            assert "1,234人" in answer.content.decode()
             assert not PersonalFile.objects.exists()
 
 

@@ -23,13 +23,13 @@ def call(version, actor, **values):
 
 
 def url(version):
-    return reverse("edit_personal_file", args=[version.pk])
+    return reverse("correct_personal_file", args=[version.pk])
 
 
 @pytest.fixture
 def opened(ward):
-    """A draft and the browser of its clerk."""
-    return ward.versions["draft"], ward.client("担当")
+    """A registered file and the browser of the office: only a correction has all fields on one page."""
+    return ward.versions["registered"], ward.client("情報公開課")
 
 
 def test_saves_what_was_typed_and_counts_the_save(ward):
@@ -76,16 +76,16 @@ def test_of_an_old_copy_is_refused(ward):
         call(old, clerk)
 
 
-def test_page_saves_every_item(opened):
+def test_a_correction_saves_every_item(opened):
     version, client = opened
     typed = {"has_sensitive": "True", "kind": "manual", "invites_proposals": "on", "anonymised_summary": "概要"}
-    answer = client.post(url(version), form_data(lock=version.lock, **typed))
+    answer = client.post(url(version), form_data(lock=version.lock, reason="誤記", **typed))
     version.refresh_from_db()
     assert answer["Location"] == reverse("view_personalfile", args=[version.file_id])
     assert (version.has_sensitive, version.kind, version.invites_proposals) == (True, "manual", True)
 
 
-def test_page_keeps_wrong_input_and_says_what_is_wrong_beside_the_field(opened):
+def test_a_correction_keeps_wrong_input_and_says_what_is_wrong_beside_the_field(opened):
     version, client = opened
     for typed, field, message in [
         ({"is_withheld": "on"}, "withholding_reason", "その理由を入力してください。"),
@@ -100,16 +100,18 @@ def test_page_keeps_wrong_input_and_says_what_is_wrong_beside_the_field(opened):
         ({"kind": "film"}, "kind", "選択肢の中から選択してください。"),
     ]:
         with rolled_back((typed, field)):
-            answer = client.post(url(version), form_data(lock=version.lock, **typed))
+            answer = client.post(url(version), form_data(lock=version.lock, reason="誤記", **typed))
             assert answer.status_code == 422
             assert message in " ".join(answer.context["form"].errors[field])
 
 
-def test_page_shows_both_versions_of_a_stale_edit_and_loses_neither(opened, ward):
+def test_a_correction_shows_both_versions_of_a_stale_edit_and_loses_neither(opened, ward):
     version, client = opened
     business = registered_activity(ward.department, number_as_printed="1309-14")
-    mine = form_data(purpose="わたしの目的", has_sensitive="True", activities="1309-14", lock=version.lock)
-    call(version, ward.people["課長"], purpose="課長の目的")
+    mine = form_data(
+        purpose="わたしの目的", has_sensitive="True", activities="1309-14", lock=version.lock, reason="誤記"
+    )
+    client.post(url(version), form_data(purpose="課長の目的", lock=version.lock, reason="誤記"))
     answer = client.post(url(version), mine)
     assert answer.status_code == 422
     assert [(line.label, line.before, line.after) for line in answer.context["differences"]] == [
@@ -122,14 +124,15 @@ def test_page_shows_both_versions_of_a_stale_edit_and_loses_neither(opened, ward
     assert (version.purpose, version.activities) == ("わたしの目的", [business.activity])
 
 
-def test_page_is_missing_for_who_may_not_see_it(ward):
+def test_a_cell_is_missing_for_who_may_not_see_it(ward):
     for who, status, code in [
-        ("担当", "draft", 303),
-        ("情報公開課", "draft", 303),
-        ("担当", "registered", 403),
+        ("担当", "draft", 200),
+        ("情報公開課", "draft", 200),
+        ("担当", "registered", 409),
         ("他課の担当", "draft", 404),
         ("他課の担当", "registered", 403),
         ("監査", "draft", 403),
     ]:
         version = ward.versions[status]
-        assert ward.client(who).get(url(version)).status_code == code, (who, status)
+        cell = reverse("edit_cell_of_personal_file", args=[version.pk, "purpose"])
+        assert ward.client(who).get(cell).status_code == code, (who, status)

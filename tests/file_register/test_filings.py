@@ -22,7 +22,6 @@ from registry import services as activities
 from registry.numbering import next_number
 from registry.procedure import filings
 from tests.dispatches.desk import browser
-from tests.editors import with_unsaved_input
 from tests.file_register.factories import VALUES, counted, published, registered_file, submitted_file, token
 from tests.home.dashboards import groups, tasks
 from tests.organization.factories import DepartmentFactory, person
@@ -38,7 +37,7 @@ REASON = {"reason": "見本の理由"}
 
 def file_with(activity, **values):
     given = {"values": VALUES | values, "activities": [activity.activity], "token": token(), "actor": SYSTEM}
-    return counted(files.create_personal_file(department=activity.department, together=True, **given), "12,000人")
+    return counted(files.create_personal_file(department=activity.department, **given), "12,000人")
 
 
 @pytest.fixture
@@ -150,15 +149,15 @@ def test_the_only_officer_completes_it_in_one_call_with_a_decision_on_paper(w):
     with refused(PaperApprovalMissing):
         filings.complete(w.file, on=today, actor=officer)
     officer.paper_approval = PaperApproval(today, "総務課長")
-    filings.complete(w.file, on=today, actor=officer, number="0001-01")
+    filings.complete(w.file, on=today, actor=officer, number="0001-01", publish=True)
     assert all(SKIPPED in one.history.latest().history_change_reason for one in (w.activity, w.file))
     assert w.file.file.public_entries.count() == 1
 
 
-def test_the_editor_of_a_file_takes_the_name_of_its_own_departments_unregistered_activity(w):
-    clerk, url = browser(w.clerk), reverse("edit_personal_file", args=[w.file.pk])
+def test_the_cell_of_a_file_takes_the_name_of_its_own_departments_unregistered_activity(w):
+    clerk, url = browser(w.clerk), reverse("edit_cell_of_personal_file", args=[w.file.pk, "business"])
     other, foreign = activity_draft(w.activity.department, name="別の業務"), activity_draft(name="他課の業務")
-    typed = served(with_unsaved_input(clerk, url))
+    typed = served(clerk.get(url))
     assert typed["activities"][0].strip() == w.activity.name
     assert "登録されていません" in clerk.post(url, typed | {"activities": foreign.name}).text
     assert "1件のみ" in clerk.post(url, typed | {"activities": f"{other.name}\n{w.activity.name}"}).text

@@ -2,7 +2,6 @@
 
 import re
 from datetime import timedelta
-from uuid import uuid4
 
 import pytest
 from django.urls import reverse
@@ -19,7 +18,7 @@ from organization.services import choose_modules, name_ward
 from registry.coming import Plan
 from registry.forms import FilingRegistrationForm
 from registry.models import ActivityVersion
-from registry.plans.services import accept_plan_change, submit_plan_change
+from registry.plans.services import accept_plan_change
 from registry.procedure import filings
 from registry.services import request_activity_abolition
 from tests.file_register.factories import file_draft, registered_file
@@ -27,6 +26,7 @@ from tests.interviews import drawn_questions
 from tests.organization.factories import person
 from tests.organization.one_officer import choose_one_officer
 from tests.records import factories as records
+from tests.registry.answers import request_plan_change
 from tests.registry.factories import VALUES, activity_draft, registered_activity
 from tests.writes import nothing_written
 
@@ -283,14 +283,6 @@ def test_an_end_names_its_files_and_is_not_called_withdrawn_once_granted(clerk, 
     assert "取下げ" not in clerk.get(reverse("activity_history", args=[request.activity_id])).text
 
 
-def test_the_released_form_takes_nothing_over_from_the_activity(clerk, department):
-    name = registered_activity(department, persons="12,000人").name
-    sent = {"name": "台帳", "department": department.pk, "token": uuid4(), "activities": name, "purpose": ""}
-    clerk.post(reverse("create_personal_file"), sent)
-    file = PersonalFileVersion.objects.get()
-    assert (file.purpose, file.file.counts.exists(), len(file.activities)) == ("", False, 1)
-
-
 def test_the_home_leads_to_a_change_of_a_file_without_the_register_of_activities(clerk, department):
     registered_file(department, name="台帳")
     name_ward("見本町", actor=SYSTEM)
@@ -351,9 +343,6 @@ def test_a_drafted_file_is_asked_what_its_activity_does_not_say(clerk):
     assert PersonalFileVersion.objects.get().held_from.is_blank
     send(clerk, page, request_office="総務課", held_from="R5.4.1", has_ordinance_sensitive="True")
     file = PersonalFileVersion.objects.get()
-    released = {name: getattr(file, name) for name in ("name", "lock", "purpose")}
-    assert clerk.post(page.request["PATH_INFO"], released).status_code == 303
-    file.refresh_from_db()
     assert (file.held_from.start.isoformat(), file.has_ordinance_sensitive) == ("2023-04-01", True)
 
 
@@ -388,6 +377,6 @@ def test_a_file_that_is_held_later_than_its_activity_starts_later_and_is_called_
     assert (activity.valid_from, file.valid_from) == (first, later)
     assert file.name in hint
     office = person(Role.OFFICE)
-    accept_plan_change(submit_plan_change(Plan(activity, first), on=None, reason="中止", actor=office), actor=office)
+    accept_plan_change(request_plan_change(Plan(activity, first), on=None, reason="中止", actor=office), actor=office)
     file.refresh_from_db()
     assert (file.valid_from, file.status) == (None, "withdrawn")

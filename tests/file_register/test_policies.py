@@ -40,7 +40,7 @@ def test_an_empty_period_is_refused():
 
 def test_is_edited_in_the_admin_by_the_office_and_leaves_history(sign_in):
     office = person(Role.OFFICE)
-    sent = {"publishes_small": "on", "basis": "要綱第3条", "valid_from": "2026-04-01"}
+    sent = {"publishes_small": "True", "basis": "要綱第3条", "valid_from": "2026-04-01"}
     answer = sign_in(office).post(reverse("admin:file_register_filepolicy_add"), sent)
     assert answer.status_code == 302
     assert FilePolicy.objects.get().history.get().actor_name == office.name

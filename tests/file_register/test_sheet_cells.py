@@ -7,8 +7,8 @@ from django.urls import reverse
 from django.utils import timezone
 from lxml import html
 
-from file_register.interview.cells import AnswerSheet, placed_comments, tab_of
-from file_register.interview.steps import QUESTIONS, kind_of, url_for
+from file_register.interview.cells import AnswerSheet, placed_comments
+from file_register.interview.steps import QUESTIONS, kind_of, tab_of, url_for
 from file_register.kinds import EXCLUSIONS
 from file_register.models import PersonalFileVersion
 from history.writing import SYSTEM
@@ -25,7 +25,6 @@ from tests.file_register.test_interview import (
     PURPOSE,
     answer,
     change,
-    followed,
     send,
 )
 from tests.organization.factories import person
@@ -93,10 +92,18 @@ def main_button(page):
     return button.text_content().strip()
 
 
+def send_back(office, version, **comments):
+    def post(query, **typed):
+        tokens = office.tokens_for(url_for("register", version))
+        assert office.post(url_for("review", version) + query, typed | tokens).status_code == 303
+
+    for key, text in comments.items():
+        post(f"?sheet={tab_of(version)}&cell={key}", comment=text)
+    post("", do="return")
+
+
 def returned(office, version, **comments):
-    filings.submit(version, actor=SYSTEM)
-    typed = {f"comment-{tab_of(version)}-{key}": text for key, text in comments.items()}
-    assert office.post(url_for("return", version), typed).status_code == 303
+    send_back(office, filings.submit(version, actor=SYSTEM), **comments)
 
 
 @DRAFTS
@@ -143,16 +150,15 @@ def test_each_cell_leads_to_its_question_and_back(clerk, department, own_fields,
 def test_each_comment_is_answered_from_its_cell(clerk, office, department, own_fields, make):
     version = filings.submit(make(department, has_sensitive=False), actor=SYSTEM)
     keys = html.fromstring(office.get(url_for("register", version)).text).xpath("//td[last()]/button/@value")
-    names = [f"comment-{tab_of(version)}-{key}" for key in keys]
-    assert len(names) > 14
-    office.post(url_for("return", version), dict.fromkeys(names, "見直してください。"))
+    assert len(keys) > 14
+    send_back(office, version, **dict.fromkeys(keys, "見直してください。"))
     sheet = clerk.get(url_for("submit", version))
-    assert main_button(sheet) == f"コメントに対応（残り{len(names)}件）"
+    assert main_button(sheet) == f"コメントに対応（残り{len(keys)}件）"
     with rolled_back():
         page = send(clerk, clerk.get(url_for("edit_cell_of", version, "purpose")), **another_answer("purpose"))
         assert "対応済" in element(page, "purpose").text_content()
     lines = {line.key: line for line in sheet.context["filing"].shown.lines}
-    for key in (name.rpartition("-")[2] for name in names):
+    for key in keys:
         cell = element(sheet, key)
         assert "見直してください。" in cell.text_content()
         *inline, reply = cell.forms
@@ -170,26 +176,27 @@ def test_each_comment_is_answered_from_its_cell(clerk, office, department, own_f
     assert "修正しない理由：規則のとおりです。" in office.get(url_for("register", version)).text
 
 
-def test_a_comment_stays_open_until_it_is_answered_but_holds_no_released_post_back(clerk, office, department):
+def test_a_comment_holds_the_filing_back_until_it_is_answered(clerk, office, department):
     draft = activity_draft(department)
     returned(office, draft, purpose="具体的に。")
     assert clerk.get(url_for("resume", draft))["Location"].endswith("#cell-purpose")
     page = send(clerk, clerk.get(url_for("edit_cell_of", draft, "purpose")))
-    assert clerk.post(url_for("reply_on", draft, "purpose"), {"reply": " "}).status_code == 422
+    (placed,) = placed_comments(draft)
+    assert clerk.post(url_for("reply_on", draft, "purpose"), {"reply": "十分です。"}).status_code == 404
+    assert clerk.post(placed.reply_url, {"reply": " "}).status_code == 422
     assert main_button(page) == "コメントに対応（残り1件）"
-    clerk.post(url_for("reply_on", draft, "purpose"), {"reply": "十分です。"})
+    clerk.post(placed.reply_url, {"reply": "十分です。"})
     returned(office, draft, purpose="やはり具体的に。")
     assert main_button(clerk.get(url_for("submit", draft))) == "コメントに対応（残り1件）"
-    clerk.post(url_for("submit", draft), {"interview": "1"})
+    assert "未対応のコメントがあります" in clerk.post(url_for("submit", draft)).text
     draft.refresh_from_db()
-    assert draft.status == "submitted"
+    assert draft.status == "draft"
 
 
 def test_a_mend_of_a_returned_file_reaches_its_activity_or_is_pointed_out_there(clerk, office):
     send(clerk, send(clerk, answer(clerk, PURPOSE, ITEMS, KEEPING), **ENTRY))
     activity, file = ActivityVersion.objects.get(), PersonalFileVersion.objects.get()
-    typed = {f"comment-{tab_of(file)}-{key}": "確認してください。" for key in ("persons", "collection_method", "twin")}
-    office.post(url_for("return", activity), typed)
+    send_back(office, file, **dict.fromkeys(["persons", "collection_method", "twin"], "確認してください。"))
     send(clerk, clerk.get(url_for("edit_cell_of", file, "persons")), persons="2,400人")
     send(clerk, clerk.get(url_for("edit_cell_of", file, "collection_method")), collection_method="学校から収集")
     send(clerk, clerk.get(url_for("edit_cell_of", file, "twin")), keeping="computer")
@@ -237,21 +244,6 @@ def test_a_further_cell_of_a_change_reaches_the_activity_unless_that_is_unticked
     page = send(clerk, clerk.get(url_for("edit_cell_of", draft, "change_day")), starts_on=day)
     lead = page.context["lead"]
     assert (lead.replaces, lead.purpose, lead.subjects, lead.starts_on) == (activity, "給付", "申請者", day)
-
-
-def test_the_released_page_of_all_questions_still_posts_its_change(clerk, department):
-    activity = registered_activity(department)
-    sent = {"interview": "1", "name": "改めた業務", "purpose": "別の目的", "items": "氏名、住所"}
-    assert "別の目的" in clerk.post(url_for("revise", activity), sent).text
-    draft = followed(clerk, clerk.post(url_for("revise", activity), sent | {"reason": "見直し"})).context["lead"]
-    assert (draft.name, draft.purpose, draft.items) == ("改めた業務", "別の目的", "氏名、住所")
-
-
-@DRAFTS
-def test_no_page_of_a_draft_leads_to_the_full_editor(clerk, department, make):
-    draft = make(department)
-    for url in (filings.page_of(draft), url_for("submit", draft), reverse("home")):
-        assert url_for("edit", draft) not in clerk.get(url).text
 
 
 @DRAFTS

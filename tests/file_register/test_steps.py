@@ -48,7 +48,11 @@ def test_changes_nothing_when_the_history_cannot_be_written(ward):
                 step.take(ward.versions[step.states[0]], ward.people[step.people[-1]])
 
 
-@each_step
+# 差戻し and 変更 are taken on the sheet: test_sheet_cells.py.
+FORMS = {action: step for action, step in STEPS.items() if not action.startswith(("return_", "revise_"))}
+
+
+@pytest.mark.parametrize(("action", "step"), FORMS.items(), ids=FORMS)
 def test_page_says_what_is_missing_and_takes_the_step(action, step, ward):
     version = ward.versions[step.states[0]]
     client, url = ward.client(step.people[-1]), reverse(action, args=[version.pk])
@@ -65,9 +69,7 @@ def test_page_asks_its_people_and_is_forbidden_or_missing_for_everybody_else(war
         client = ward.client(who)
         for action, step in STEPS.items():
             version = ward.versions[step.states[0]]
-            answer = client.get(reverse(action, args=[version.pk]))
-            if action.startswith("return_") and who in step.people:  # 差戻し is on the review's page
-                answer = client.get(answer["Location"])
+            answer = client.get(reverse(action.replace("return_", "review_"), args=[version.pk]))
             if who in step.people:
                 assert (answer.status_code, version.name in answer.text) == (200, True), (action, who)
             else:

@@ -90,7 +90,7 @@ def test_a_file_that_takes_a_step_with_its_activity_is_no_second_notice(section)
     clerk, officer = person(Role.CLERK, section), person(Role.OFFICE)
     lead = activity_draft(section, name="収納")
     given = {"department": section, "values": VALUES, "activities": [lead.activity], "token": uuid4()}
-    file = create_personal_file(**given, together=True, actor=clerk)
+    file = create_personal_file(**given, actor=clerk)
     for step in (partial(filings.send_back, reason="不備"), partial(filings.register, on=date(2025, 4, 1))):
         filings.submit(lead, actor=clerk)
         with request_id(uuid4().hex):

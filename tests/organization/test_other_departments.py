@@ -8,7 +8,6 @@ import pytest
 from django.template.backends.django import Template
 from django.urls import reverse
 
-from file_register.interview.comment_services import return_filing
 from history.writing import SYSTEM
 from organization.models import Role
 from records.proposals.services import steps
@@ -24,6 +23,7 @@ from tests.incidents.factories import reported
 from tests.organization.factories import person
 from tests.records import factories as records
 from tests.registry import factories as registry
+from tests.registry.answers import return_filing
 from tests.seeds import seed_layouts
 
 pytestmark = pytest.mark.django_db

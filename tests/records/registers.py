@@ -7,7 +7,6 @@ from django.urls import reverse
 from django.utils import timezone
 
 from common.wareki import PartialDate
-from file_register.interview.cells import tab_of
 from file_register.interview.steps import url_for
 from file_register.services.corrections import correct_personal_file
 from history.writing import SYSTEM
@@ -60,10 +59,13 @@ class Record:
         routes = {"check": "request_approval", "approve": "approve_proposal", "accept": "accept_proposal"}
         return reverse(routes.get(step, f"{step}_proposal"), args=[self.draft.proposal_id])
 
-    def released_return(self, office, comment):
-        office.client.post(self.url("comment_on"), {"purpose": comment})
-        version = office.open(self.url("accept")).response.context["form"]["version"].value()
-        return office.client.post(self.url("return"), {"version": version, "reason": "修正してください。"})
+    def return_with(self, office, comment):
+        """Comment on the purpose and press 差戻し."""
+        review = office.open(self.url("accept"))
+        (opener,) = review.root.xpath("//button[@name='cell'][@value='purpose']")
+        review = office.press(review, opener)
+        (button,) = review.root.xpath("//button[@name='do'][@value='return']")
+        return office.press(review, button, {"comment": comment})
 
     def state(self):
         self.draft.refresh_from_db()
@@ -94,9 +96,6 @@ class Activity(Record):
 
     def url(self, step):
         return url_for({"check": "submit", "accept": "register"}.get(step, step), self.draft)
-
-    def released_return(self, office, comment):
-        return office.client.post(self.url("return"), {f"comment-{tab_of(self.draft)}-purpose": comment})
 
 
 class File(Activity):

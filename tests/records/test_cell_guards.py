@@ -49,7 +49,7 @@ def test_a_cell_that_was_opened_before_a_correction_shows_both_texts(entry):
 
 def test_a_reply_may_be_sent_twice_but_is_not_overwritten(entry):
     entry.hand_in()
-    assert entry.released_return(Visitor(person(Role.OFFICE)), "対象も記載してください。").status_code == 303
+    assert entry.return_with(Visitor(person(Role.OFFICE)), "対象も記載してください。").status == 200
     url = entry.url("check")
     sheet = entry.clerk.open(url)
     (button,) = [button for button in sheet.buttons() if words_of(button) == "回答を保存"]

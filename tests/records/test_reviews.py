@@ -3,14 +3,13 @@
 import pytest
 from django.urls import reverse
 
-from file_register.interview.steps import url_for
 from history.writing import SYSTEM
 from organization.models import Role
 from records.sheets.kinds import LINKAGE
 from tests.ending import end_transaction
 from tests.organization.factories import person
 from tests.records import factories as made
-from tests.records.registers import REGISTERS, SOON, Activity, File
+from tests.records.registers import REGISTERS, SOON
 from tests.records.test_filings import cell, main_buttons, press
 from tests.visiting import Visitor, words_of
 from tests.writes import nothing_written, rolled_back
@@ -199,15 +198,3 @@ def test_a_stale_page_names_a_column_that_the_sheet_calls_otherwise(office):
     assert [change.label.split("　")[-1] for change in stale.response.context["stale_page"].changes] == [
         "提供する保有個人情報"
     ]
-
-
-@pytest.mark.parametrize("register", [Activity, File])
-def test_a_page_never_replaces_a_reply_and_a_released_post_does(register, office):
-    entry = register()
-    entry.hand_in()
-    entry.released_return(office, COMMENT)
-    sheet = entry.clerk.open(entry.url("check"))
-    press(entry.clerk, sheet, "回答を保存", reply="先の回答")
-    assert press(entry.clerk, sheet, "回答を保存", reply="後の回答").status == 422
-    entry.clerk.client.post(url_for("reply_on", entry.draft, "purpose"), {"reply": "プログラムの回答"})
-    assert entry.draft.comments.get().reply == "プログラムの回答"

@@ -179,7 +179,7 @@ def test_page_answers_by_the_permission_table(ward):
     for who, status, code in [
         ("情報公開課", "registered", 200),
         ("担当", "registered", 403),
-        ("情報公開課", "draft", 403),
+        ("情報公開課", "draft", 409),
     ]:
         version = ward.versions[status]
         assert ward.client(who).get(url(version)).status_code == code, (who, status)

@@ -72,7 +72,8 @@ def test_the_clerk_of_the_old_department_begins_the_change_on_the_page(old, sign
     rename(old)
     page = sign_in(clerk).get(reverse("view_activity", args=[version.activity_id])).content.decode()
     assert reverse("revise_activity", args=[version.pk]) in page
-    sent = sign_in(clerk).post(reverse("revise_activity", args=[version.pk]), {"reason": "内容の変更"})
+    cell = reverse("revise_activity", args=[version.pk], query={"cell": "purpose"})
+    sent = sign_in(clerk).post(cell, {"purpose": "別の目的", "reason": "内容の変更", "lock": version.lock})
     assert sent.status_code == 303
     draft = version.activity.versions.get(status="draft")
     assert (draft.department, draft.replaces) == (old, version)

@@ -30,7 +30,8 @@ from records.contracts.services.partners import create_partner, edit_partner
 from records.contracts.services.successions import succeed_partner
 from registry import services as activities
 from registry.copies import queries, views
-from registry.copies.services import carry_out, complete_due_updates, start_job, undo_entry_update, update_entries
+from registry.copies.jobs import finish_without_job
+from registry.copies.services import carry_out, start_job, undo_entry_update, update_entries
 from registry.models import ActivityVersion, EntryUpdate
 from registry.procedure.effects import BuiltUpon
 from registry.transfers.services import transfer_activity
@@ -379,7 +380,7 @@ def test_a_coming_update_writes_nothing_that_the_office_has_not_seen(ward, trave
     row.store_as(SYSTEM, action="edit_reference", request_office="別の庁舎")
     assert waiting() == {"窓口の変更": ["収納簿", "滞納簿"]}
     travel(APRIL)
-    complete_due_updates(APRIL)
+    finish_without_job(timezone.now())
     assert (said(ward.first).request_office, EntryUpdate.objects.get().completed_on) == (OLD, APRIL)
 
 

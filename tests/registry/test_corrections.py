@@ -107,9 +107,9 @@ def test_the_day_and_the_reason_of_an_abolition_are_corrected(kind, first):
         version = kind("correct_abolition", first, on=day, abolition_reason="統合")
         assert (kind.periods(first), kind.register.abolition(version)) == ([(FIRST, day)], (day, "統合"))
     with refused(NothingCorrected):
-        kind("correct_abolition", first, on=day)
+        kind("correct_abolition", first, on=day, abolition_reason="統合")
     with refused(ValidationError, "それより後の日"):
-        kind("correct_abolition", first, on=FIRST)
+        kind("correct_abolition", first, on=FIRST, abolition_reason="統合")
 
 
 @pytest.mark.postgresql_sweep

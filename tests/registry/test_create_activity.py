@@ -61,16 +61,13 @@ def test_page_keeps_the_number_as_it_was_typed(ward):
     client = ward.client("担当")
     for number in ["1309-14", "（1309-14）", "１３０９－１４", "1 3 0 9 _ 1 4"]:
         with rolled_back(number):
-            sent = form_data(
-                number_as_printed=number, department=ward.department.pk, token=token(), item_kinds=["health", "other"]
-            )
+            sent = form_data(number_as_printed=number, department=ward.department.pk, token=token())
             answer = client.post(URL, sent)
             version = ActivityVersion.objects.get()
             assert answer.status_code == 303
-            assert answer["Location"] == reverse("view_activity", args=[version.activity_id])
+            assert answer["Location"] == reverse("answer_activity", args=[version.pk, "items"])
             assert version.number_as_printed == number
-            assert version.item_kinds == ["health", "other"]
-            assert (version.has_sensitive, version.activity.number) == (False, None)
+            assert (version.items, version.activity.number) == ("", None), "only what the page asks is taken"
 
 
 def test_page_sent_twice_makes_one_business_and_lands_on_it_twice(ward):
@@ -86,7 +83,6 @@ def test_page_keeps_wrong_input_and_says_what_is_wrong_beside_the_field(ward):
         ("number_as_printed", "13-14", "「13-14」は業務登録番号として読めません。"),
         ("started_on", "令和4年2月30日", "令和4年2月30日という日はありません。"),
         ("started_on", "平成32年5月1日", "令和2年5月1日"),
-        ("item_kinds", ["secret"], "記録項目の種別は、選択肢の中から選択してください。"),
         ("name", "業" * 201, "業務の名称は200文字以内で入力してください（現在201文字です）。"),
     ]:
         with rolled_back((field, typed)):

@@ -8,23 +8,27 @@ from history.errors import StaleEdit
 from history.writing import SYSTEM
 from organization.rules import NotPermitted
 from registry.services import edit_activity, submit_activity
-from tests.editors import with_unsaved_input
 from tests.records.cast import all_but
+from tests.registry.custom_fields.factories import send
 from tests.registry.factories import activity_in, change_of, form_data, registered_activity
 from tests.registry.small_ward import SmallWard
 from tests.wards import shared
 from tests.writes import refused, rolled_back, trail_breaks
 
 pytestmark = pytest.mark.django_db
-_rows, ward = shared(lambda: SmallWard(activity_in, "draft", "submitted", "registered"))
+_rows, ward = shared(lambda: SmallWard(activity_in, "draft", "submitted", "registered", with_layouts=True))
 
 
 def call(version, actor, **values):
     return edit_activity(version, values=values or {"name": "別の名称"}, lock=version.lock, actor=actor)
 
 
-def url(version):
-    return reverse("edit_activity", args=[version.pk])
+def url(version, cell="name"):
+    return reverse("edit_cell_of_activity", args=[version.pk, cell])
+
+
+def correction_url(version):
+    return reverse("correct_activity", args=[version.pk])
 
 
 def test_saves_what_was_typed_and_counts_the_save(ward):
@@ -58,20 +62,14 @@ def test_of_an_old_copy_is_refused(ward):
         call(old, clerk)
 
 
-def test_page_shows_what_is_saved_and_saves_what_is_typed(ward):
-    version, client = ward.versions["draft"], ward.client("担当")
-    assert with_unsaved_input(client, url(version)).context["form"]["purpose"].value() == version.purpose
-    answer = client.post(url(version), form_data(purpose="別の目的", has_sensitive="", lock=version.lock))
-    version.refresh_from_db()
-    assert answer["Location"] == reverse("view_activity", args=[version.activity_id])
-    assert (version.purpose, version.has_sensitive) == ("別の目的", None)
-
-
-def test_page_shows_both_versions_of_a_stale_edit_and_loses_neither(ward):
-    version, client = ward.versions["draft"], ward.client("担当")
-    mine = form_data(purpose="わたしの目的", item_kinds=["health"], has_sensitive="True", lock=version.lock)
-    call(version, ward.people["課長"], purpose="課長の目的")
-    answer = client.post(url(version), mine)
+def test_a_correction_shows_both_versions_of_a_stale_edit_and_loses_neither(ward):
+    version, client = ward.versions["registered"], ward.client("情報公開課")
+    url = correction_url(version)
+    mine = form_data(
+        purpose="わたしの目的", item_kinds=["health"], has_sensitive="True", lock=version.lock, reason="誤記"
+    )
+    send(client, url, purpose="課長の目的", reason="誤記")
+    answer = client.post(url, mine)
     assert answer.status_code == 422
     assert [(line.label, line.before, line.after) for line in answer.context["differences"]] == [
         ("業務の目的", "課長の目的", "わたしの目的"),
@@ -81,32 +79,34 @@ def test_page_shows_both_versions_of_a_stale_edit_and_loses_neither(ward):
     assert answer.context["form"]["purpose"].value() == "わたしの目的"
     version.refresh_from_db()
     assert version.purpose == "課長の目的"
-    assert client.post(url(version), mine | {"lock": answer.context["form"]["lock"].value()}).status_code == 303
+    assert client.post(url, mine | {"lock": answer.context["form"]["lock"].value()}).status_code == 303
     version.refresh_from_db()
     assert version.purpose == "わたしの目的"
 
 
 def test_page_refuses_wrong_input_with_the_saved_name_still_above_it(ward):
     version, client = ward.versions["draft"], ward.client("担当")
-    answer = client.post(url(version), form_data(name="", lock=version.lock))
+    answer = send(client, url(version), name="")
     assert answer.status_code == 422
-    assert answer.context["version"].name == version.name
+    assert answer.context["entry_name"] == version.name
 
 
 def test_page_never_changes_the_number_that_a_business_was_given(ward):
     draft = change_of(registered_activity(ward.department, number_as_printed="（1309-14）"))
     client = ward.client("担当")
-    client.post(url(draft), form_data(number_as_printed="9999-99", lock=draft.lock))
+    assert client.post(url(draft, "number"), {"number_as_printed": "9999-99", "lock": draft.lock}).status_code == 404
+    first_page = reverse("answer_activity", args=[draft.pk, "purpose"])
+    assert send(client, first_page, number_as_printed="9999-99").status_code == 303
     draft.refresh_from_db()
     assert draft.number_as_printed == "（1309-14）"
 
 
 def test_page_is_missing_for_who_may_not_see_it_and_forbidden_for_who_may(ward):
     for who, status, code in [
-        ("担当", "draft", 303),
-        ("課長", "draft", 303),
-        ("情報公開課", "draft", 303),
-        ("担当", "registered", 403),
+        ("担当", "draft", 200),
+        ("課長", "draft", 200),
+        ("情報公開課", "draft", 200),
+        ("担当", "registered", 409),
         ("他課の担当", "draft", 404),
         ("他課の担当", "registered", 403),
         ("監査", "draft", 403),
@@ -135,10 +135,10 @@ def test_refuses_another_number_than_the_one_of_the_business(ward):
 
 def test_page_says_at_the_field_that_it_is_not_the_number_of_the_business_and_takes_the_right_one(ward):
     change, client = with_other_number(ward.department), ward.client("担当")
-    answer = client.post(url(change), form_data(number_as_printed="1309-15", lock=change.lock))
+    answer = send(client, url(change, "number"), number_as_printed="1309-15")
     assert answer.status_code == 422
     assert "1309-14" in answer.context["form"].errors["number_as_printed"][0]
-    assert client.post(url(change), form_data(number_as_printed="（1309-14）", lock=change.lock)).status_code == 303
+    assert send(client, url(change, "number"), number_as_printed="（1309-14）").status_code == 303
 
 
 def test_a_change_with_another_number_is_not_submitted(sign_in, ward):
@@ -164,7 +164,7 @@ def test_page_refuses_a_control_character_as_an_import_does(ward):
     for character in ["\x07", "\x1f", "\x85"]:
         with rolled_back(character):
             sent = form_data(name=f"指導に{character}関する業務", lock=draft.lock)
-            answer = client.post(reverse("edit_activity", args=[draft.pk]), sent)
+            answer = client.post(url(draft), sent)
             assert answer.status_code == 422
             words = f"業務の名称に使えない文字（制御文字 U+{ord(character):04X}）が含まれています"
             assert answer.context["form"].errors["name"] == [f"{words}（「指導に■関する業務」の■のところ）。"]
@@ -173,6 +173,6 @@ def test_page_refuses_a_control_character_as_an_import_does(ward):
 def test_page_takes_out_the_unseen_marks_that_turn_a_text_round(ward):
     draft = ward.versions["draft"]
     sent = form_data(name="\u202d指導に\u200f関する業務\u202c", lock=draft.lock)
-    answer = ward.client("担当").post(reverse("edit_activity", args=[draft.pk]), sent)
+    answer = ward.client("担当").post(url(draft), sent)
     draft.refresh_from_db()
     assert (answer.status_code, draft.name) == (303, "指導に関する業務")

@@ -147,5 +147,5 @@ def test_page_of_an_old_copy_is_refused(ward):
 
 def test_page_answers_by_the_permission_table(ward):
     version = ward.versions["submitted"]
-    assert ward.client("担当").get(url(version)).status_code == 403
+    assert ward.client("担当").get(url(version)).status_code == 409
     assert ward.client("他課の担当").get(url(version)).status_code == 404

@@ -12,7 +12,6 @@ from records.register.services.record_ends import end_record
 from records.sheets.kinds import KINDS
 from registry import services
 from registry.coming import timeline_of
-from registry.plans import services as plans
 from registry.procedure import filings
 from registry.transfers.services import transfer_activity
 from tests.ending import end_transaction
@@ -20,6 +19,7 @@ from tests.file_register import factories as files
 from tests.organization.factories import person
 from tests.records import factories as made
 from tests.registry import factories as activities
+from tests.registry.answers import request_plan_change
 from tests.registry.test_plans import (
     BEGAN,
     DAY,
@@ -106,7 +106,7 @@ def withdraw(ward, row):
 
 
 def ask_to_move(ward, row):
-    plans.submit_plan_change(plan_of(row, MARCH), on=MARCH + DAY, reason=WHY, actor=ward.head)
+    request_plan_change(plan_of(row, MARCH), on=MARCH + DAY, reason=WHY, actor=ward.head)
 
 
 def transfer(ward, day):

@@ -19,6 +19,7 @@ from registry.plans import services as plans
 from registry.procedure import filings
 from registry.transfers.services import transfer_activity
 from tests.records.factories import section
+from tests.registry.answers import request_plan_change
 from tests.registry.factories import submitted_change_of
 from tests.registry.test_plans import APRIL, MARCH, TODAY, WHY, build, change, in_force, plan_of
 from tests.writes import rolled_back
@@ -45,9 +46,9 @@ def test_a_step_holds_no_lock_while_it_waits_for_the_activity():
     march = change(ward, ward.version, MARCH, purpose="三月の目的")
     contract = in_force(ward, OUTSOURCING, starts=APRIL)
     office = {"reason": WHY, "actor": ward.office}
-    asked = plans.submit_plan_change(plan_of(contract, APRIL), on=None, **office)
+    asked = request_plan_change(plan_of(contract, APRIL), on=None, **office)
     steps = [
-        partial(plans.submit_plan_change, plan_of(march, MARCH), on=APRIL, **office),
+        partial(request_plan_change, plan_of(march, MARCH), on=APRIL, **office),
         partial(plans.accept_plan_change, asked, actor=ward.office),
         partial(services.revise_activity, march, reason=WHY, actor=ward.clerk),
         partial(services.abolish_activity, march, on=APRIL, **office),

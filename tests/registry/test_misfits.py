@@ -33,7 +33,7 @@ from registry.corrections import (
     correct_activity_day,
     undo_activity_abolition,
 )
-from registry.misfits.services import MisfitChanged, dismiss_misfit, undo_dismissal
+from registry.misfits.services import MisfitChanged, undo_dismissal
 from registry.models import Dismissal
 from registry.services import abolish_activity, register_activity, withdraw_activity
 from registry.transfers.services import transfer_activity
@@ -45,6 +45,7 @@ from tests.file_register.factories import changed_file, published, registered_fi
 from tests.home.dashboards import groups
 from tests.organization.factories import person
 from tests.records import factories as made
+from tests.registry.answers import dismiss_as_shown
 from tests.registry.factories import registered_activity, submitted_change_of
 from tests.seeds import seed_layouts
 from tests.wards import shared
@@ -166,7 +167,9 @@ def test_a_migrated_file_joins_the_one_task_unless_its_activity_was_abolished_si
     ward.file.save_as(SYSTEM, action="register_personal_file")
     version, listed = abolish(ward), f"{reverse('misfit_list')}?state=migrated&task=own"
     assert set(tasks(ward.office)) == urls(ward.work, ward.proposal) | {listed}
-    correct_activity_abolition(version, on=timezone.localdate(), reason=REASON, actor=ward.office)
+    correct_activity_abolition(
+        version, on=timezone.localdate(), abolition_reason=REASON, reason=REASON, actor=ward.office
+    )
     assert set(tasks(ward.office)) == urls(ward.work, ward.proposal, ward.file)
 
 
@@ -309,7 +312,9 @@ def test_a_dismissal_has_a_reason_is_undone_and_lapses_with_its_fact(ward):
     client.post(dismiss, seen)
     actions = Dismissal.objects.get().history.order_by("history_id").values_list("action", flat=True)
     assert list(actions) == ["dismiss_misfit", "undo_dismissal", "dismiss_misfit"]
-    correct_activity_abolition(version, on=ABOLISHED + timedelta(days=1), reason=REASON, actor=ward.office)
+    correct_activity_abolition(
+        version, on=ABOLISHED + timedelta(days=1), abolition_reason=REASON, reason=REASON, actor=ward.office
+    )
     assert page in tasks(ward.clerk)
     assert "内容が変わりました" in client.post(dismiss, seen).text
 
@@ -317,17 +322,17 @@ def test_a_dismissal_has_a_reason_is_undone_and_lapses_with_its_fact(ward):
 def test_only_a_present_misfit_is_dismissed_and_only_once(ward):
     asked = {"rule": "abolished-file", "reason": REASON, "actor": ward.clerk}
     with refused(MisfitChanged, "解消"):
-        dismiss_misfit(ward.file, **asked)
+        dismiss_as_shown(ward.file, **asked)
     abolish(ward)
     with refused(MisfitChanged, "されていません"):
         undo_dismissal(ward.file, **asked)
     with refused(NotPermitted):
-        dismiss_misfit(ward.file, **asked | {"actor": ward.user})
+        dismiss_as_shown(ward.file, **asked | {"actor": ward.user})
     with refused(DomainError):
-        dismiss_misfit(ward.file, **asked | {"reason": ""})
-    dismiss_misfit(ward.file, **asked)
+        dismiss_as_shown(ward.file, **asked | {"reason": ""})
+    dismiss_as_shown(ward.file, **asked)
     with refused(MisfitChanged, "既に"):
-        dismiss_misfit(ward.file, **asked)
+        dismiss_as_shown(ward.file, **asked)
 
 
 def certify(record):

@@ -4,15 +4,20 @@ from concurrent.futures import ThreadPoolExecutor
 from threading import Event
 
 import pytest
+from django.core.exceptions import ValidationError
 from django.db import connection, connections, transaction
 
+from councils.members.services.members import begin_term
+from councils.models import Term
 from history.writing import SYSTEM
 from organization.models import Role
 from registry.models import Activity
 from registry.procedure import filings
 from registry.services import number_activity
+from tests.councils.factories import TermFactory
 from tests.organization.factories import DepartmentFactory, person
 from tests.organization.one_officer import choose_one_officer
+from tests.records.test_at_once import all_at_once
 from tests.registry.factories import activity_draft, registered_activity, submitted_activity
 from tests.visiting import Visitor
 
@@ -89,3 +94,11 @@ def test_a_number_that_is_taken_at_the_same_moment(action, make):
         second = pool.submit(second_officer)
         assert has_checked.wait(timeout=30)
     assert_offers_the_next(second.result())
+
+
+@pytest.mark.django_db(transaction=True)
+@pytest.mark.only_on("postgresql")
+def test_the_offered_number_of_a_councils_term_is_taken_once():
+    body = TermFactory(number=7).body
+    results = all_at_once(lambda _: begin_term(body, number=8, actor=SYSTEM))
+    assert {type(result) for result in results} == {Term, ValidationError}

@@ -27,7 +27,8 @@ from records.states import Route
 from registry import services
 from registry.coming import timeline_of
 from registry.copies import queries as copies
-from registry.copies.services import complete_due_updates, update_entries
+from registry.copies.jobs import finish_without_job
+from registry.copies.services import update_entries
 from registry.corrections import undo_activity_abolition, undo_activity_registration
 from registry.misfits import queries
 from registry.models import ActivityVersion, PlanChange
@@ -39,6 +40,7 @@ from tests.home.dashboards import tasks
 from tests.organization.factories import DepartmentFactory, person
 from tests.organization.one_officer import choose_one_officer
 from tests.records import factories as made
+from tests.registry.answers import request_plan_change
 from tests.registry.factories import registered_activity, submitted_activity, submitted_change_of
 from tests.registry.test_misfits import notified
 from tests.registry.test_relations import sheet
@@ -130,7 +132,7 @@ def plan_of(row, day):
 
 
 def replan(ward, row, day, new, **options):
-    asked = plans.submit_plan_change(plan_of(row, day), on=new, reason=WHY, actor=ward.head, **options)
+    asked = request_plan_change(plan_of(row, day), on=new, reason=WHY, actor=ward.head, **options)
     return plans.accept_plan_change(asked, actor=ward.office)
 
 
@@ -317,7 +319,6 @@ def coming_activity(ward):
         token=files.token(),
         actor=SYSTEM,
         activities=[lead.activity],
-        together=True,
     )
     filings.submit(file, actor=SYSTEM)
     lead = services.register_activity(lead, on=FEBRUARY, actor=SYSTEM)
@@ -386,7 +387,7 @@ def test_a_start_that_is_put_off_past_a_reorganisation_is_the_successors(ward):
     version = registered_activity(department, FEBRUARY, responsible=department.head_title)
     reorganize([department], [ward.department], on=MARCH, actor=SYSTEM, reason="組織改正のため")
     successor = on(MARCH, version).department
-    asked = plans.submit_plan_change(plan_of(version, FEBRUARY), on=APRIL, reason=WHY, actor=ward.office)
+    asked = request_plan_change(plan_of(version, FEBRUARY), on=APRIL, reason=WHY, actor=ward.office)
     plans.accept_plan_change(asked, actor=ward.office)
     assert (on(MARCH, version), on(APRIL, version), on(APRIL, version).department) == (None, version, successor)
     plans.undo_plan_change(asked, reason=WHY, actor=ward.office)
@@ -400,7 +401,7 @@ def test_an_update_of_copies_reaches_a_version_whose_day_has_moved(ward, monkeyp
     update_entries(cause=cause.key, chosen=[one.key for one in entries], on=MARCH, reason=WHY, actor=SYSTEM)
     replan(ward, ward.version, FEBRUARY, APRIL)
     monkeypatch.setattr(timezone, "now", clock(MARCH))
-    complete_due_updates(MARCH)
+    finish_without_job(timezone.now())
     said = [
         (one.responsible, one.purpose == "新しい目的")
         for one in (on(day, ward.version) for day in (TODAY, MARCH, APRIL))
@@ -443,8 +444,8 @@ def test_an_end_that_was_reported_is_called_off_and_no_certificate_is_asked_for(
 @pytest.mark.both_engines
 def test_an_entry_has_one_waiting_request_at_a_time(ward):
     end(ward, ward.version, FEBRUARY)
-    asked = plans.submit_plan_change(plan_of(ward.version, FEBRUARY), on=None, reason=WHY, actor=ward.clerk)
-    assert plans.submit_plan_change(plan_of(ward.version, FEBRUARY), on=None, reason=WHY, actor=ward.clerk) == asked
+    asked = request_plan_change(plan_of(ward.version, FEBRUARY), on=None, reason=WHY, actor=ward.clerk)
+    assert request_plan_change(plan_of(ward.version, FEBRUARY), on=None, reason=WHY, actor=ward.clerk) == asked
     with refused(DomainError, "手続中"):
         replan(ward, ward.version, FEBRUARY, APRIL)
 
@@ -509,7 +510,7 @@ def test_one_button_offers_what_is_possible_now(ward, code, ends):
     planned = ["変更の日", "変更しないことになった", f"{ends}の日", f"{ends}せずに続ける"]
     assert answers(ward.clerk, row) == [*["内容が変わる"] * 2, *planned]
     assert answers(person(Role.CLERK, made.section("別の課")), row) == []
-    plans.submit_plan_change(plan_of(row, MAY), on=None, reason=WHY, actor=ward.clerk)
+    request_plan_change(plan_of(row, MAY), on=None, reason=WHY, actor=ward.clerk)
     assert answers(ward.clerk, row) == ["内容が変わる"] * 2
 
 

@@ -45,9 +45,9 @@ def test_the_department_enters_what_is_missing_and_later_versions_keep_it(client
     both = [WORDING, ("", "obvious")]
     assert (missing(), notices(version), notices(change)) == ([], both, both)
 
-    entries = [FormEntry(one.name, "第2版", pk=one.pk) for one in change.collecting_forms.in_use()]
+    entries = [FormEntry(one.name, "第2版", pk=one.pk, notice=one.notice) for one in change.collecting_forms.in_use()]
     edit_collecting_forms(change, entries=entries, lock=change.lock, actor=SYSTEM)
-    entries = [FormEntry(one.name, "初版", pk=one.pk) for one in version.collecting_forms.in_use()]
+    entries = [FormEntry(one.name, "初版", pk=one.pk, notice=one.notice) for one in version.collecting_forms.in_use()]
     corrections.correct_collecting_forms(
         version, entries=entries, lock=version.lock, reason="誤記", actor=person(Role.OFFICE)
     )

@@ -196,7 +196,7 @@ def test_a_relation_warns_and_is_then_a_task_and_a_mark_until_it_is_dismissed(wa
     assert len(page.xpath(f"//*[@data-misfit='{code}']//a")) > 1  # a remedy beside the dismissal
     rule, today = misfit.rule, timezone.localdate()
     assert statements(lambda: rule.sift(rule.rows(today), today)) <= 4 + len(rule.shape.sources)
-    dismiss_misfit(misfit.row, rule=code, reason="差し支えないため", actor=ward.clerk)
+    dismiss_misfit(misfit.row, rule=code, fact=misfit.key[-1], reason="差し支えないため", actor=ward.clerk)
     assert misfits(ward.clerk) == []
 
 

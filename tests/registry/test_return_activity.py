@@ -9,6 +9,7 @@ from registry.services import return_activity
 from tests.records.cast import REASON, all_but
 from tests.registry.factories import activity_in
 from tests.registry.small_ward import SmallWard
+from tests.visiting import Visitor, words_of
 from tests.wards import shared
 from tests.writes import refused, rolled_back, trail_breaks
 
@@ -50,17 +51,25 @@ def test_changes_nothing_when_the_history_cannot_be_written(ward):
         call(version, office)
 
 
+def press_return(ward, reason):
+    """The button on the activity's page leads to the review, which has the same button."""
+    office = Visitor(ward.people["情報公開課"])
+    page = office.open(reverse("view_activity", args=[ward.versions["submitted"].activity_id]))
+    for typed in ({}, {"return_reason": reason}):
+        (button,) = [button for button in page.buttons() if words_of(button) == "差戻し"]
+        page = office.press(page, button, typed)
+    return page
+
+
 def test_page_returns_it_and_the_department_reads_why(ward):
     version = ward.versions["submitted"]
-    url = reverse("return_activity", args=[version.pk])
-    assert ward.client("情報公開課").post(url, {"reason": REASON}).status_code == 303
+    assert press_return(ward, REASON).status == 200
     page = ward.client("担当").get(reverse("view_activity", args=[version.activity_id]))
     assert "差戻しの理由" in page.content.decode()
     assert REASON in page.content.decode()
 
 
 def test_page_asks_for_the_reason(ward):
-    version = ward.versions["submitted"]
-    answer = ward.client("情報公開課").post(reverse("return_activity", args=[version.pk]), {"reason": "　"})
-    assert answer.status_code == 422
-    assert answer.context["form"].errors["reason"] == ["理由を入力してください。"]
+    page = press_return(ward, "　")
+    assert page.status == 422
+    assert list(page.response.context["review"].errors) == ["return_reason"]

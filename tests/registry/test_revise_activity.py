@@ -11,6 +11,7 @@ from organization.rules import NotPermitted
 from registry.models import ActivityVersion
 from registry.services import AlreadyChanged, ChangeUnderWay, register_activity, revise_activity
 from tests.records.cast import REASON, all_but
+from tests.registry.custom_fields.factories import send, served
 from tests.registry.factories import activity_in, change_of, registered_activity, submitted_change_of
 from tests.registry.small_ward import SmallWard
 from tests.wards import shared
@@ -73,18 +74,29 @@ def test_changes_nothing_when_the_history_cannot_be_written(ward):
         call(version, clerk)
 
 
+def cell_url(version):
+    return reverse("revise_activity", args=[version.pk], query={"cell": "purpose"})
+
+
 def test_page_leads_to_the_new_draft(ward):
     version, client = ward.versions["registered"], ward.client("担当")
-    answer = client.post(reverse("revise_activity", args=[version.pk]), {"reason": REASON})
+    answer = send(client, cell_url(version), purpose="別の目的", reason=REASON)
     draft = ActivityVersion.objects.get(replaces=version)
-    assert answer["Location"] == reverse("edit_activity", args=[draft.pk])
-    assert client.get(answer["Location"])["Location"] == reverse("submit_activity", args=[draft.pk])
+    assert answer["Location"].startswith(reverse("submit_activity", args=[draft.pk]))
+
+
+def test_page_begins_no_change_without_its_cell_or_its_lock(ward):
+    version, client = ward.versions["registered"], ward.client("担当")
+    sent = {"purpose": "別の目的", "reason": REASON}
+    assert client.post(reverse("revise_activity", args=[version.pk]), sent | {"lock": version.lock}).status_code == 404
+    assert list(client.post(cell_url(version), sent).context["form"].errors) == ["lock"]
+    assert not version.replaced_by.exists()
 
 
 def test_page_sent_twice_makes_one_draft_and_leads_to_it_twice(ward):
     version, client = ward.versions["registered"], ward.client("担当")
-    url = reverse("revise_activity", args=[version.pk])
-    answers = [client.post(url, {"reason": REASON}) for _ in range(2)]
+    sent = served(client.get(cell_url(version))) | {"purpose": "別の目的", "reason": REASON}
+    answers = [client.post(cell_url(version), sent) for _ in range(2)]
     assert answers[0]["Location"] == answers[1]["Location"]
     assert ActivityVersion.objects.filter(replaces=version).count() == 1
 
@@ -93,7 +105,7 @@ def test_page_says_when_somebody_else_began_a_change(ward):
     version = ward.versions["registered"]
     change_of(version)
     client = ward.client("担当")
-    answer = client.post(reverse("revise_activity", args=[version.pk]), {"reason": "まったく別の理由"})
+    answer = send(client, cell_url(version), purpose="別の目的", reason="まったく別の理由")
     assert answer.status_code == 422
     assert "この業務には手続中の変更があります。" in answer.content.decode()
     assert answer.context["form"]["reason"].value() == "まったく別の理由"

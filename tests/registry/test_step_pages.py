@@ -20,11 +20,9 @@ def test_answers_by_the_permission_table(ward):
         ("submit_activity", "draft", "他課の担当", 404),
         ("submit_activity", "draft", "監査", 403),
         ("submit_activity", "registered", "他課の担当", 403),
-        ("return_activity", "submitted", "情報公開課", 303),
-        ("return_activity", "draft", "情報公開課", 403),
-        ("return_activity", "submitted", "担当", 403),
+        ("review_activity", "submitted", "担当", 403),
         ("register_activity", "submitted", "情報公開課", 200),
-        ("register_activity", "registered", "情報公開課", 403),
+        ("register_activity", "registered", "情報公開課", 409),
         ("register_activity", "submitted", "課長", 403),
         ("revise_activity", "registered", "担当", 200),
         ("revise_activity", "registered", "他課の課長", 403),
@@ -34,11 +32,11 @@ def test_answers_by_the_permission_table(ward):
         with rolled_back((action, status, who)):
             url = reverse(action, args=[ward.versions[status].pk])
             assert clients[who].get(url).status_code == code
-            assert clients[who].post(url).status_code in ({303, 422} if code < 400 else {code})
+            assert clients[who].post(f"{url}?cell=name").status_code in ({303, 422} if code < 400 else {code})
 
 
 def test_is_missing_when_there_is_no_such_version(ward):
     roles = {"register_activity": "情報公開課"}
-    for action in ["edit_activity", "submit_activity", "register_activity", "revise_activity"]:
+    for action in ["submit_activity", "register_activity", "revise_activity"]:
         client = ward.client(roles.get(action, "担当"))
         assert client.get(reverse(action, args=[10**9])).status_code == 404, action

@@ -182,7 +182,7 @@ def test_without_a_worker_the_first_request_that_can_write_completes_it(ward, si
 def test_a_file_that_was_abolished_before_the_day_follows_when_it_lasts_again(ward):
     for revive in (
         lambda: files.undo_file_abolition(ward.file, **WHY),
-        lambda: files.correct_file_abolition(ward.file, on=LATER, **WHY),
+        lambda: files.correct_file_abolition(ward.file, on=LATER, abolition_reason="終了", **WHY),
     ):
         with rolled_back():
             files.abolish_personal_file(ward.file, on=PAST, **WHY)
@@ -292,7 +292,7 @@ def test_a_change_whose_registration_is_undone_returns_to_the_department_that_su
 def test_an_abolition_is_corrected_to_a_day_before_a_coming_transfer(ward):
     transfer(ward, AHEAD)
     last = abolish_activity(ward.business, on=LATER, **WHY)
-    correct_activity_abolition(last, on=SOON, **WHY)
+    correct_activity_abolition(last, on=SOON, abolition_reason="終了", **WHY)
     assert [(name, end) for name, _, _, end in course(ward)] == [("収納課", SOON)]
 
 

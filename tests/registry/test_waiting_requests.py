@@ -34,6 +34,7 @@ from tests.file_register import factories as files
 from tests.home.dashboards import groups
 from tests.organization.one_officer import choose_one_officer
 from tests.records import factories as made
+from tests.registry.answers import request_plan_change
 from tests.registry.factories import registered_activity, submitted_activity
 from tests.registry.test_plans import (
     APRIL,
@@ -97,9 +98,7 @@ class Entry:
         self.file_start()()
 
     def ask(self, new_day, **options):
-        asked = plans.submit_plan_change(
-            plan_of(self.row, MARCH), on=new_day, reason=WHY, actor=self.ward.office, **options
-        )
+        asked = request_plan_change(plan_of(self.row, MARCH), on=new_day, reason=WHY, actor=self.ward.office, **options)
         return partial(plans.accept_plan_change, asked, actor=self.ward.office)
 
     def file_start(self):

@@ -158,7 +158,7 @@ class TestAfterTheIssue:
     def test_an_activity_that_is_struck_out_as_a_duplicate_is_a_correction(self, year):
         office = person(Role.OFFICE)
         plan = Plan(year[0], year[0].valid_from)
-        asked = submit_plan_change(plan, on=None, is_duplicate=True, reason="重複のため", actor=office)
+        asked = submit_plan_change(plan, on=None, chosen=[], is_duplicate=True, reason="重複のため", actor=office)
         accept_plan_change(asked, actor=office)
         assert "業務の登録数" in [difference.label for difference in corrections(AnnualReport.objects.get())]
 

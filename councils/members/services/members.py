@@ -44,6 +44,7 @@ def begin_term(
 ) -> Term:
     """期の登録. Raises ValidationError (a number twice, days in the wrong order)."""
     rules.require_action(actor, "begin_term")
+    Body.objects.select_for_update().get(pk=body.pk)  # of two who were offered one number, the second is told so
     row = Term(body=body, number=number, starts_on=starts_on, ends_on=ends_on)
     return row.store_as(actor, action="begin_term")
 

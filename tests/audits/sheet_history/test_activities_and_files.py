@@ -8,7 +8,7 @@ from django.utils import timezone
 
 from exchange.lives import Entry, Life
 from file_register import services as files
-from file_register.interview.comment_services import reply_to_comment, return_filing
+from file_register.interview.comment_services import reply_to_comment
 from file_register.migrating import FileWriter
 from file_register.services.corrections import correct_personal_file
 from history.writing import SYSTEM
@@ -17,12 +17,14 @@ from registry import services as activities
 from registry.collecting import FormEntry, edit_collecting_forms
 from registry.coming import timeline_of
 from registry.copies import queries
-from registry.copies.services import complete_due_updates, undo_entry_update, update_entries
+from registry.copies.jobs import finish_without_job
+from registry.copies.services import undo_entry_update, update_entries
 from registry.migrating import ActivityWriter
 from registry.procedure import filings
 from registry.transfers.services import complete_due_transfers, transfer_activity
 from tests.audits.sheet_history.pages import history_of
 from tests.file_register.factories import changed_file, policy, registered_file
+from tests.registry.answers import return_filing
 from tests.registry.custom_fields.factories import custom_field
 from tests.registry.factories import activity_draft, registered_activity
 
@@ -144,7 +146,7 @@ def test_what_the_system_writes_on_its_day_is_credited_to_whoever_ordered_it(war
     update_all(ward, on=may)
     transfer_activity(activity, department=ward.other, on=may, reason="移管", actor=ward.office)
     travel(may)
-    complete_due_updates(may)
+    finish_without_job(timezone.now())
     complete_due_transfers(may)
     page = history_of(present(file), ward.auditor).cell("request_office")
     assert page.margin["request_office"] == "一括反映（予約） R7.5.1 情報公開課 審査者"
@@ -208,7 +210,7 @@ def test_a_change_without_a_head_names_who_registered_it_and_keeps_its_replies(w
     for comment, reply in [("対象も記載", "別欄に記載"), ("効果も記載", "効果は未定")]:
         draft = filings.submit(draft, actor=ward.clerk, to="submitted")
         draft = return_filing(draft, reason="", comments=[(line, comment)], actor=ward.office)
-        reply_to_comment(draft, cell="purpose", reply=reply, actor=ward.clerk)
+        reply_to_comment(draft, comment=draft.comments.latest("pk").pk, reply=reply, actor=ward.clerk)
     draft = filings.submit(draft, actor=ward.clerk, to="submitted")
     version = activities.register_activity(draft, on=APRIL, actor=ward.office)
     page = history_of(version, ward.auditor)

@@ -7,7 +7,7 @@ import pytest
 from django.urls import reverse
 
 from file_register import services as files
-from file_register.interview.comment_services import reply_to_comment, return_filing
+from file_register.interview.comment_services import reply_to_comment
 from organization.models import Role
 from records.proposals.services import steps
 from records.review.services.comments import Place, comment_on_proposal
@@ -20,6 +20,7 @@ from tests.audits.sheet_history.test_activities_and_files import approved
 from tests.client import Client
 from tests.file_register.factories import registered_file
 from tests.organization.factories import person
+from tests.registry.answers import return_filing
 from tests.registry.factories import activity_draft
 
 DAY = date(2025, 4, 1)
@@ -39,7 +40,7 @@ def record(ward):
 def returned(ward, draft):
     line = SimpleNamespace(version=draft, key="purpose", label="目的", text=RETURNED)
     draft = return_filing(approved(ward, draft), reason=REASON, comments=[(line, COMMENT)], actor=ward.office)
-    reply_to_comment(draft, cell="purpose", reply="修正は不要", actor=ward.clerk)
+    reply_to_comment(draft, comment=draft.comments.get().pk, reply="修正は不要", actor=ward.clerk)
     return draft
 
 

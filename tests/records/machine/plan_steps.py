@@ -15,6 +15,7 @@ from registry.plans import services
 from registry.procedure import filings
 from tests.records.machine.proposal_steps import WITHDRAW
 from tests.records.machine.steps import REASON, by, plain, result, step
+from tests.registry.answers import request_plan_change
 
 OWN_WORDS = "先の変更"
 LATER = 40  # as a wish for `Ward.day`
@@ -26,20 +27,18 @@ ASKING |= {"undo": by(services.withdraw_plan_change, result), "after": ["abolish
 def move_day(ward, plan):
     chosen = [one.key for one in ward.rows.plans if ward.chance(0.5)] if ward.chance(0.3) else None
     on = ward.day(-1, 0, 1, 3, 7, 20, 45, 60)
-    return partial(services.submit_plan_change, plan, on=on, chosen=chosen, reason=REASON)
+    return partial(request_plan_change, plan, on=on, chosen=chosen, reason=REASON)
 
 
 @step("plans", when=lambda rows, plan: plan.is_end, weight=2, **ASKING)
 def call_off_end(ward, plan):
-    return partial(services.submit_plan_change, plan, on=None, reason=REASON)
+    return partial(request_plan_change, plan, on=None, reason=REASON)
 
 
 @transaction.atomic
 def ask_and_accept(plan, *, actor, **options):
     """The office needs nobody's approval, so its request and its acceptance are one step here."""
-    return services.accept_plan_change(
-        services.submit_plan_change(plan, reason=REASON, actor=actor, **options), actor=actor
-    )
+    return services.accept_plan_change(request_plan_change(plan, reason=REASON, actor=actor, **options), actor=actor)
 
 
 BY_THE_OFFICE = {"action": services.SUBMIT, "asked": lambda plan: plan.version}
@@ -82,7 +81,7 @@ def move_sheet(ward, record):
     """It needs the head's approval."""
     plan = next((one for one in ward.rows.plans if one.version == record), None)
     plan = plan or services.Plan(record, ward.today)
-    return partial(services.submit_plan_change, plan, on=ward.day(1, 3, 20, 45), reason=REASON)
+    return partial(request_plan_change, plan, on=ward.day(1, 3, 20, 45), reason=REASON)
 
 
 ASKED = {"after": ["move_day"], "wishes": [LATER]}

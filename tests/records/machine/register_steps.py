@@ -51,6 +51,14 @@ def hand_on_again(row, result):
     return partial(filings.submit, row, to=row.status)
 
 
+def why_abolished(row):
+    return {"abolition_reason": getattr(row, "file", row).abolition_reason or REASON, "reason": REASON}
+
+
+def other_end(ward, row):
+    return {"on": ward.day(), **why_abolished(row)}
+
+
 def shared_steps(table, create, submit, send_back, withdraw, register, revise, abolish, mend):
     """Both registers have these; `mend` are the corrections and undos in the order of `Register`."""
     correct, correct_day, undo_registration, correct_abolition, undo_abolition = mend
@@ -80,7 +88,7 @@ def shared_steps(table, create, submit, send_back, withdraw, register, revise, a
         missed = ActivityTransfer.objects.completed().filter(activity=getattr(row, "activity_id", 0))
         if missed.filter(on__gte=row.valid_to or result.valid_to, on__lt=result.valid_to).exists():
             return None
-        return partial(correct_abolition, result, on=row.valid_to or result.valid_to, reason=REASON)
+        return partial(correct_abolition, result, on=row.valid_to or result.valid_to, **why_abolished(row))
 
     def unregister(row, result):
         """A change that was registered after another than it was drafted from keeps what it took from that."""
@@ -110,7 +118,7 @@ def shared_steps(table, create, submit, send_back, withdraw, register, revise, a
         weight=0.8,
         after=registered,
     )
-    declare(correct_abolition, day, when=is_abolished, undo=old_end, after=abolished)
+    declare(correct_abolition, other_end, when=is_abolished, undo=old_end, after=abolished)
     declare(undo_abolition, perhaps_alone, when=is_abolished, after=abolished)
 
 
@@ -174,7 +182,7 @@ def is_new(rows, version):
 @step("activities", action="create_personal_file", when=is_new, asked=department, weight=3, after=["create_activity"])
 def file_together(ward, draft):
     values = {"values": new_file(ward), "activities": [draft.activity], "token": ward.token()}
-    return partial(files.create_personal_file, department=draft.department, together=True, **values)
+    return partial(files.create_personal_file, department=draft.department, **values)
 
 
 def change_beside(rows, file):
@@ -265,7 +273,7 @@ def undismiss(misfit, dismissal):
     wishes=[TODAY],
 )
 def dismiss_misfit(ward, misfit):
-    return partial(misfits.dismiss_misfit, misfit.row, rule=misfit.rule.code, reason=REASON)
+    return partial(misfits.dismiss_misfit, misfit.row, rule=misfit.rule.code, fact=misfit.key[-1], reason=REASON)
 
 
 @step(

@@ -19,7 +19,7 @@ from history.writing import request_id
 from notices.models import Notice
 from organization import rules
 from records.register.services.endings import send_reminders
-from registry.copies.services import complete_due_updates
+from registry.copies.jobs import finish_without_job
 from registry.misfits.rules import Misfit
 from registry.models import ActivityTransfer
 from registry.transfers.services import complete_due_transfers
@@ -248,7 +248,7 @@ class Walk:
         ward.set_clock(ward.day(1, 1, 1, 1, 7, 7, 35), time(2))
         self.log.append(f"{ward.now:%F %R} the night's chores")
         complete_due_transfers(ward.today)
-        complete_due_updates(ward.today)
+        finish_without_job(timezone.now())
         send_reminders(ward.today)
         assert not ActivityTransfer.objects.due(ward.today).exists(), Notice.objects.latest("pk").text
         self.tally.taken["(a night)"] += 1

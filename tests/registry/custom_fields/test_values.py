@@ -22,7 +22,6 @@ from registry.coming import merge_notes
 from registry.procedure import filings
 from registry.procedure.steps import Incomplete
 from tests.audits.sheet_history.pages import HistoryPage
-from tests.editors import with_unsaved_input
 from tests.ending import end_transaction
 from tests.file_register import factories as files
 from tests.organization.factories import person
@@ -34,12 +33,12 @@ from tests.seeds import seed_layouts
 from tests.wards import shared
 
 ACTIVITY = SimpleNamespace(
-    register="activity", route="activity", sheet="activity", public="activities", form_data=activities.form_data,
+    register="activity", route="activity", sheet="activity", public="activities",
     draft=activities.activity_draft, registered=activities.registered_activity, correct=corrections.correct_activity,
     revise=services.revise_activity, edit=services.edit_activity,
 )  # fmt: skip
 FILE = SimpleNamespace(
-    register="file", route="personal_file", sheet="file-entry", public="files", form_data=files.form_data,
+    register="file", route="personal_file", sheet="file-entry", public="files",
     draft=files.file_draft, registered=files.registered_file, correct=file_services.correct_personal_file,
     revise=file_services.revise_personal_file, edit=file_services.edit_personal_file,
 )  # fmt: skip
@@ -96,18 +95,19 @@ def test_the_interview_asks_a_new_filing_for_a_required_field(kind, office):
     assert filings.submit(change, actor=SYSTEM).status == "submitted"
 
 
-def test_only_a_post_that_knows_a_field_empties_it(kind, office):
+def test_only_a_page_that_showed_a_field_empties_it(kind, office):
+    version = kind.registered()
+    editor = url("correct", kind, version)
+    early = served(office.get(editor)) | {"reason": "誤記", "name": "別の名称"}
     text, single, multiple = three_fields(kind.register)
     values = {text.name: "見本条例", single.name: "c1", multiple.name: ["c1", "c3"]}
-    draft = kind.draft(**values)
-    editor = url("edit", kind, draft)
-    late = served(with_unsaved_input(office, editor))
+    version.store_as(SYSTEM, action="load_demo", custom_values=values)
 
-    assert office.post(editor, kind.form_data(lock=draft.lock, name="別の名称")).status_code == 303
-    assert stored(draft) == values
-    with_unsaved_input(office, editor)
-    assert send(office, editor, **{single.name: "", multiple.name: []}).status_code == 303
-    assert stored(draft) == {text.name: "見本条例"}
+    assert office.post(editor, early | {"lock": version.lock}).status_code == 303
+    assert stored(version) == values
+    late = served(office.get(editor)) | {"reason": "誤記"}
+    assert send(office, editor, reason="誤記", **{single.name: "", multiple.name: []}).status_code == 303
+    assert stored(version) == {text.name: "見本条例"}
     conflicts = office.post(editor, late).context["differences"]
     assert ("廃棄方法", "裁断、焼却") in [(line.label, line.after) for line in conflicts]
     with pytest.raises(ValidationError, match="選択肢の中から"):
@@ -173,7 +173,7 @@ def test_renaming_and_retiring_lose_no_value_and_change_no_registered_sheet(kind
 
     assert "保存期間" in sheet
     assert sheet_html(kind.sheet, version) == sheet
-    fresh = with_unsaved_input(office, url("edit", kind, kind.draft())).context["form"].fields
+    fresh = office.get(url("answer", kind, kind.draft(), "custom")).context["form"].fields
     assert text.name not in fresh
     assert [label for _, label in fresh[single.name].choices] == ["未記入", "10年", "長期"]
     assert office.get(reverse("search"), {"q": "五年"}).context["found"].total == 1
@@ -298,13 +298,14 @@ def test_labels_hints_choices_and_values_stay_text(kind, office):
     draft = kind.draft(**values)
     listed = reverse(f"{kind.route}_list")
     pages = [
-        publish(kind, version), filings.page_of(version), url("revise", kind, version), url("edit", kind, draft),
+        publish(kind, version), filings.page_of(version), url("revise", kind, version), url("correct", kind, version),
         url("answer", kind, draft, "custom"), url("submit", kind, draft), f"{listed}?pick=1",
         f"{reverse('search')}?q=100", reverse("master_rows", args=["custom-fields"]),
         reverse("edit_master", args=["custom-fields", multiple.pk]),
     ]  # fmt: skip
-    with_unsaved_input(office, url("edit", kind, draft))
-    refused = send(office, url("edit", kind, draft), **{text.name: "長" * (MAX_TEXT + 1), multiple.name: "c9"})
+    refused = send(
+        office, url("answer", kind, draft, "custom"), **{text.name: "長" * (MAX_TEXT + 1), multiple.name: "c9"}
+    )
 
     assert refused.status_code == 422
     for markup in [sheet_html(kind.sheet, version), refused.text, *(office.get(page).text for page in pages)]:

@@ -16,7 +16,7 @@ CLOSED = GIVEN_UP | {"PlanChange.return_reason: *": "it says why", "task plan_ch
 
 
 def ask(w):
-    w.change = services.submit_plan_change(Plan(w.record, SOON), on=LATER, reason=REASON, actor=w.clerk)
+    w.change = services.submit_plan_change(Plan(w.record, SOON), on=LATER, chosen=[], reason=REASON, actor=w.clerk)
     return w.change
 
 

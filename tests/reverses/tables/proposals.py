@@ -15,6 +15,7 @@ from registry.services import withdraw_activity
 from tests.councils.factories import internal_meeting
 from tests.records.factories import CONFIRMED, UNDER_THE_ACT, VALUES, token
 from tests.records.paper_factories import TEXTS, layout
+from tests.registry.answers import dismiss_as_shown
 from tests.registry.factories import VALUES as ACTIVITY
 from tests.registry.factories import registered_activity
 from tests.reverses.pairs import REASON, Pair, in_turn, start
@@ -292,7 +293,7 @@ PAIRS = [
     Pair(
         "dismiss_misfit",
         decided,
-        lambda w: misfits.dismiss_misfit(w.proposal, rule="conditions", reason=REASON, actor=w.clerk),
+        lambda w: dismiss_as_shown(w.proposal, rule="conditions", reason=REASON, actor=w.clerk),
         lambda w: misfits.undo_dismissal(w.proposal, rule="conditions", reason=REASON, actor=w.clerk),
     ),
 ]

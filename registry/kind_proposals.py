@@ -5,13 +5,8 @@ They are only named beside the boxes. A kind is stored when a person ticks it.
 
 import re
 import unicodedata
-from collections.abc import Collection, Mapping
-from typing import Any
+from collections.abc import Collection
 
-from django.db.models import Model
-from django.forms import model_to_dict
-
-from history import side_effects
 from registry.kinds import NOT_SENSITIVE, ItemKind
 
 _WORDS = {
@@ -38,41 +33,3 @@ def proposal_note(items: str, ticked: Collection[str]) -> str:
     if not names:
         return ""
     return f"記録項目からの候補（未選択）：{'、'.join(names)}。該当する場合は、選択してください。"
-
-
-def _following_items(before: Mapping[str, Any], values: Mapping[str, Any], field: str) -> dict[str, Any]:
-    """Return `values` with the kinds in `field` following their `items`.
-
-    Ticks that the user has just changed stand. Of older ones, only those that were all proposed go with their items.
-    """
-    if field not in before or "items" not in before or not {"items", field} & values.keys():
-        return dict(values)
-    ticked = {*values.get(field, before[field])}
-    earlier, named = {*kinds_in(before["items"])}, {*kinds_in(values.get("items", before["items"]))}
-    if ticked and ticked != {*before[field]}:
-        return dict(values)
-    kinds = named if not ticked or (named and ticked == earlier) else ticked | (named - earlier)
-    if kinds == ticked:
-        return dict(values)
-    return {**values, field: [code for code in ItemKind.values if code in kinds]}
-
-
-def with_proposed_kinds(before: Mapping[str, Any], values: Mapping[str, Any], field: str) -> dict[str, Any]:
-    """Propose the kinds for a full editor, with a message if that changed them."""
-    proposed = _following_items(before, values, field)
-    if proposed != values:
-        kinds = {*proposed[field]}
-        ticked = {*values.get(field, before[field])}
-        added = f"項目からの候補として、{_named(kinds - ticked)}を選択しています。" if kinds - ticked else ""
-        dropped = f"項目にない{_named(ticked - kinds)}を外しています。" if ticked - kinds else ""
-        side_effects.report(f"種別（{added}{dropped}異なる場合は変更してください）")
-    return proposed
-
-
-def with_kinds_for(row: Model, values: Mapping[str, Any], field: str) -> dict[str, Any]:
-    """Propose the kinds for an interview, whose question has announced it."""
-    return _following_items(model_to_dict(row, ["items", field]), values, field)
-
-
-def _named(codes: set[str]) -> str:
-    return "".join(f"「{kind.short}」" for kind in ItemKind if kind in codes)

@@ -31,7 +31,7 @@ from records.sheets.forms.parts import criterion_figures, with_criterion
 from records.sheets.kinds import is_judged_by_act, kind_of
 from records.sheets.kinds.base import partner_named
 from records.sheets.legal_grounds import BETWEEN_ORGANS, open_families
-from registry.kind_proposals import with_kinds_for
+from registry.kind_proposals import proposal_note
 from registry.models import ActivityVersion
 from web.interview import CHIPS, Block
 
@@ -124,9 +124,6 @@ class PageForm:
             self._offer(question)
         self._drop_contrary_choices(records)
         form.needed = form.needed - {*targets} | {"volume", *(one.key for one in self.choices)}
-        if self.items:
-            form.needed -= {"kinds"}  # they are proposed from the items
-            form.optional_notes = form.optional_notes | {"kinds": ""}
         self.fills_earlier = fills_earlier
         self.alone = _kept_alone(data, questions)
         following = followers(record, questions, records, fills_earlier=fills_earlier)
@@ -146,6 +143,8 @@ class PageForm:
         self._fill_from_earlier_sheet(records)
         self._propose_responsible()
         self._mention_registered_items(offered)
+        if "kinds" in self.names:
+            form["kinds"].help_text += proposal_note(getattr(record, "items", ""), form.initial["kinds"])
 
     def _mention_registered_items(self, registered: str) -> None:
         """Only the clerk knows whether an item is new or is registered under another name."""
@@ -279,7 +278,7 @@ class PageForm:
             self.values["partner_address"] = partner.address
         self.answers = {one: self._answer(one, is_strict) for one in self.choices}
         draft = copy(self.record)
-        for name, value in with_kinds_for(self.record, self.values, "kinds").items():
+        for name, value in self.values.items():
             setattr(draft, name, value)
         missing = [*missing_fields(draft), *(["volume"] if given.get("volume") == "" else [])]
         for name in [name for name in missing if is_strict and name in self.names]:

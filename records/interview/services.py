@@ -28,7 +28,6 @@ from records.sheets.contract_titles import contract_title
 from records.sheets.data_categories import FIELDS as CATEGORIES
 from records.sheets.handled_items import with_received, without_received
 from records.sheets.kinds import RecordKind, kind_of
-from registry.kind_proposals import with_kinds_for
 
 Answers = Mapping[Question, list[str]]
 
@@ -89,7 +88,7 @@ def answer_questions(
     before = next((one for one in records if one == record), record)
     shared = [question for question in questions if question not in alone]
     following = followers(before, shared, records, fills_earlier=fills_earlier)
-    saved = _save(before, with_kinds_for(before, values, "kinds"), answers, lock, actor, same_company)
+    saved = _save(before, values, answers, lock, actor, same_company)
     current = list(records)
     for other, its_questions in following.items():
         if type(other) is type(saved) and not sharing.shares_counterpart(saved, other):

@@ -232,6 +232,15 @@ def test_the_first_page_needs_an_answer_and_keeps_it_on_the_way_back(client):
     assert "必要な手続を確認" in client.get(url, {"guide": "1"}).text
 
 
+def test_the_kinds_of_a_provision_are_named_but_never_ticked_for_the_clerk(client):
+    record = start(client, "provision").context["asked"].record
+    send(client, record, "items", items="氏名、病歴", then="pause")
+    assert (record.items, record.kinds) == ("氏名、病歴", [])
+    refused = send(client, record, "items", items="氏名、病歴")
+    assert "kinds" in refused.context["form"].errors
+    assert "候補（未選択）：戸籍等事項、心身健康。" in refused.text
+
+
 def test_number_data_narrows_the_grounds(client):
     record = start(client, "provision").context["asked"].record
 

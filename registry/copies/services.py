@@ -11,7 +11,7 @@ from django.core.exceptions import ValidationError
 from django.db import transaction
 from django.utils import timezone
 
-from common import failures, progress
+from common import progress
 from common.wareki import format_date
 from history.errors import DomainError, StalePage
 from history.writing import SYSTEM, Actor, Write
@@ -76,12 +76,6 @@ def check(cause: str, keys: Collection[str], on: date) -> tuple[Cause, list[Entr
     if found.since and on < found.since:
         raise ValidationError({"on": f"この変更は{format_date(found.since)}からです。その日以後の日にしてください。"})
     return found, [one for one in entries if one.key in keys]
-
-
-def complete_due_updates(today: date) -> None:
-    """Write the updates whose day has come. An entry that is refused is the office's task again."""
-    due = EntryUpdate.objects.due(min(today, timezone.localdate()))
-    failures.each(due, lambda update: carry_out(update, SYSTEM, Progress(progress.report)))
 
 
 def carry_out(update: EntryUpdate, actor: Actor, standing: Progress) -> None:

@@ -19,7 +19,6 @@ from exchange import registers
 from exchange.applying import check_run
 from exchange.services import begin_import
 from file_register.interview.cells import AnswerSheet
-from file_register.interview.comment_services import return_filing
 from file_register.scans import attach_file_scan
 from file_register.services import remove_file_entry, withdraw_personal_file
 from history.writing import SYSTEM
@@ -94,6 +93,7 @@ from tests.file_register.factories import awaiting_file, counted, file_draft, pu
 from tests.organization.factories import DepartmentFactory
 from tests.organization.moving import preview_and_move
 from tests.records.factories import migrated
+from tests.registry.answers import return_filing
 from tests.registry.factories import abolished_activity, awaiting_activity, registered_activity
 
 EXCUSED = {
@@ -133,8 +133,8 @@ EXCUSED = {
     "resume_activity": "redirects to the first page that has an open question",
     "resume_personal_file": "redirects to the first page that has an open question",
     "autosave_record": "answers a POST with a sentence",
-    **dict.fromkeys(["edit_activity", "edit_personal_file"], "lead to the sheet; their form is that of 誤記の訂正"),
-    **dict.fromkeys(["return_activity", "return_personal_file", "return_proposal"], "lead to the review"),
+    **dict.fromkeys(["discard_buffer_of_activity", "discard_buffer_of_personal_file"], "answer a POST"),
+    "return_proposal": "leads to the review",
     **dict.fromkeys(["send_back_proposal", "comment_on_proposal"], "lead to the review"),
     "discard_buffer": "answers a POST and leads back to the editor",
     "remove_record": "answers a POST and leads to the file",
@@ -502,7 +502,9 @@ def plan_changes():
     coming, *others = (registered_activity(department, soon, name=f"見本の予定の業務{number}") for number in range(4))
     for version in others:
         found.append(
-            plans.submit_plan_change(Plan(version, soon), on=soon + timedelta(days=9), reason="見本", actor=clerk)
+            plans.submit_plan_change(
+                Plan(version, soon), on=soon + timedelta(days=9), chosen=[], reason="見本", actor=clerk
+            )
         )
     found[0].store_as(SYSTEM, action="submit_plan_change", reason="見本", status="awaiting_head")
     for change in found[1:]:

@@ -72,5 +72,7 @@ def test_page_asks_its_people_and_is_forbidden_or_missing_for_everybody_else(war
             answer = client.get(reverse(action.replace("return_", "review_"), args=[version.pk]))
             if who in step.people:
                 assert (answer.status_code, version.name in answer.text) == (200, True), (action, who)
+            elif (action, who) == ("return_personal_file", "課長"):  # whose review is over
+                assert answer.status_code == 409
             else:
                 assert answer.status_code in (403, 404), (action, who)

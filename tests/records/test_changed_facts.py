@@ -34,7 +34,7 @@ from records.states import Route
 from registry.corrections import correct_activity
 from registry.misfits import queries
 from registry.misfits.rules import all_rules
-from registry.misfits.services import MisfitChanged, dismiss_misfit
+from registry.misfits.services import MisfitChanged
 from registry.services import register_activity
 from registry.transfers.services import transfer_activity, undo_activity_transfer
 from tests.councils.factories import TermFactory, meeting_of
@@ -47,6 +47,7 @@ from tests.organization.factories import person
 from tests.records import factories as made
 from tests.records.contracts import LAST, NEXT, TODAY, approve_as_shown, contract, requested
 from tests.records.test_renewals import TABLE, WHY, successor, table_of
+from tests.registry.answers import dismiss_as_shown
 from tests.registry.factories import registered_activity, submitted_change_of
 from tests.seeds import seed_layouts
 from tests.wards import shared
@@ -318,7 +319,7 @@ def test_a_proposal_is_neither_approved_nor_accepted_while_a_sheet_differs(ward,
     proposal = steps.request_approval(made.edited(sheet, responsible="見本の担当課長").proposal, actor=ward.clerk)
     edit_partner(ward, address="移転先")
     with refused(MisfitChanged, "対応不要にはできません"):
-        dismiss_misfit(sheet, rule="facts-outsourcing", reason=WHY, actor=ward.clerk)
+        dismiss_as_shown(sheet, rule="facts-outsourcing", reason=WHY, actor=ward.clerk)
     with refused(FactsChanged, "委託先の住所"):
         steps.approve_proposal(proposal, actor=ward.head)
     client.force_login(ward.head)

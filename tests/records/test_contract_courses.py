@@ -19,7 +19,6 @@ from records.review.checks.fields import field_of_problem
 from records.review.services.remarks import remarks
 from records.sheets.kinds import OUT_OF_PURPOSE, OUTSOURCING, PROVISION
 from records.sheets.values import outsourcing_values
-from registry.misfits.services import dismiss_misfit
 from tests.home.dashboards import tasks
 from tests.records import factories as made
 from tests.records import test_company_periods as periods
@@ -39,6 +38,7 @@ from tests.records.test_company_periods import (
     url_of,
 )
 from tests.records.test_turn_of_the_year import renewed
+from tests.registry.answers import dismiss_as_shown
 from tests.visiting import Visitor
 from web.figures import WARD
 
@@ -145,7 +145,7 @@ def test_a_replaced_subcontractor_keeps_its_past_and_owes_its_disposal(ward):
     assert "効力のある記録はありません" in text(ward.clerk, leaver)
     assert f"委託先：{OLD}" in text(ward.clerk, successor)
     assert "効力のある記録はありません" not in text(ward.clerk, successor)
-    dismiss_misfit(sheet, rule="left-subcontractor", reason="3月1日に証明書で確認", actor=ward.clerk)
+    dismiss_as_shown(sheet, rule="left-subcontractor", reason="3月1日に証明書で確認", actor=ward.clerk)
     assert "見本運送" not in asked(ward, MARCH)
 
 

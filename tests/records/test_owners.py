@@ -217,9 +217,9 @@ def test_a_transfer_that_an_abolition_held_back_takes_effect_with_its_undo_or_co
     if is_undone:
         corrections.undo_activity_abolition(ward.version, **WHY)
     else:
-        corrections.correct_activity_abolition(ward.version, on=TODAY + 9 * DAY, **WHY)
+        corrections.correct_activity_abolition(ward.version, on=TODAY + 9 * DAY, abolition_reason=REASON, **WHY)
         with refused(ValidationError, "先に移管を取り消して"):
-            corrections.correct_activity_abolition(ward.version, on=TODAY, **WHY)
+            corrections.correct_activity_abolition(ward.version, on=TODAY, abolition_reason=REASON, **WHY)
     assert who_may(ward, "end_record", fresh(record)) == ["taker"]
 
 
@@ -239,12 +239,12 @@ def test_a_files_abolition_is_corrected_past_a_transfer_and_back_which_can_still
     version = registered_file(ward.old, activities=[ward.version.activity])
     files.abolish_personal_file(version, on=TODAY - DAY, **WHY)
     transfer = move(ward)
-    moved = files.correct_file_abolition(version, on=TODAY + DAY, **WHY)
+    moved = files.correct_file_abolition(version, on=TODAY + DAY, abolition_reason=REASON, **WHY)
     with rolled_back():
         draft = files.revise_personal_file(moved, reason=REASON, actor=person(Role.CLERK, ward.new))
-        files.correct_file_abolition(moved, on=TODAY - DAY, **WHY)
+        files.correct_file_abolition(moved, on=TODAY - DAY, abolition_reason=REASON, **WHY)
         assert fresh(draft).replaces == version
-    back = files.correct_file_abolition(moved, on=TODAY - DAY, **WHY)
+    back = files.correct_file_abolition(moved, on=TODAY - DAY, abolition_reason=REASON, **WHY)
     assert (moved.department, back, back.valid_to, back.department) == (ward.new, version, TODAY - DAY, ward.old)
     undo_activity_transfer(transfer, **WHY)
     assert [one.valid_to for one in version.file.versions.filter(status="registered")] == [TODAY - DAY]

@@ -96,7 +96,7 @@ def test_a_renewal_that_an_end_overtakes_is_void_everywhere(ward):
 
 def test_calling_a_renewal_off_says_that_the_old_contract_needs_its_end(ward):
     sheet = renewed(ward, ward.record)
-    request = plans.submit_plan_change(Plan(sheet, APRIL, False), on=None, reason="直営", actor=ward.head)
+    request = plans.submit_plan_change(Plan(sheet, APRIL, False), on=None, chosen=[], reason="直営", actor=ward.head)
     assert "前の契約の終了は登録されません" in text(ward.clerk, request.get_absolute_url())
     plans.accept_plan_change(request, actor=person(Role.OFFICE))
     assert_dropped(ward, sheet, "取りやめ")

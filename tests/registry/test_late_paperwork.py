@@ -26,6 +26,7 @@ from registry import services
 from registry.coming import timeline_of
 from registry.models import PlanChange
 from registry.plans import services as plans
+from registry.plans.members import PlanGone
 from registry.transfers.services import transfer_activity
 from reports.holdings import holdings
 from tests.audits.sheet_history.pages import history_of
@@ -114,7 +115,7 @@ def test_a_request_of_an_earlier_release_is_compared_with_the_trail(ward):
             plans.accept_plan_change(asked, actor=ward.office)
             assert on(APRIL, row) is None
         change(ward, row, MARCH, purpose="三月の目的")
-        with refused(plans.PlanGone):
+        with refused(PlanGone):
             plans.accept_plan_change(asked, actor=ward.office)
 
 

@@ -15,6 +15,7 @@ from registry.models import Activity
 from registry.procedure import filings
 from registry.services import number_activity
 from tests.councils.factories import TermFactory
+from tests.ending import end_transaction
 from tests.organization.factories import DepartmentFactory, person
 from tests.organization.one_officer import choose_one_officer
 from tests.records.test_at_once import all_at_once
@@ -30,6 +31,7 @@ def open_form(action, make):
     registered_activity(department, number_as_printed="1309-14")
     version = make(department)
     officer = Visitor(person(Role.OFFICE))
+    end_transaction()
     page = officer.open(filings.register_of(version).url(version, action))
     assert page.root.xpath("//input[@name='number']/@value") == [OFFERED]
     return officer, page, registered_activity(department, name="先に付番する業務")

@@ -69,14 +69,14 @@ def hearing(rows):
 
 def recipients_around_update(rows):
     """Lets the day of the 一括反映 come, and reads its file on the day before and on that day."""
-    from registry.copies.services import complete_due_updates
+    from registry.copies.jobs import finish_without_job
 
     day = rows.get().on
     moment = timezone.now() + (day - timezone.localdate())
     versions = apps.get_model("file_register.PersonalFileVersion").objects.filter(name="納付の案内先ファイル（見本）")
     with pytest.MonkeyPatch.context() as patched, transaction.atomic():
         patched.setattr(timezone, "now", lambda: moment)
-        complete_due_updates(day)
+        finish_without_job(moment)
         recipients = [versions.as_of(on).get().recipients for on in (day - timedelta(days=1), day)]
         transaction.set_rollback(True)
     return recipients

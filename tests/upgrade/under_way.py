@@ -33,7 +33,7 @@ from dispatches.models import Way
 from dispatches.services.approvals import approve_dispatch, return_dispatch, submit_paper
 from dispatches.services.issues import Particulars
 from file_register.interview.cells import AnswerSheet
-from file_register.interview.comment_services import reply_to_comment, return_filing
+from file_register.interview.comment_services import reply_to_comment
 from files.forms import Upload
 from files.gate.services import WORKER_SECONDS, inspect_file
 from history.writing import SYSTEM
@@ -88,6 +88,7 @@ from tests.incidents.factories import answered, edited, known, sent
 from tests.organization.one_officer import choose_one_officer
 from tests.records import factories as records
 from tests.records.factories import LINKAGE_VALUES
+from tests.registry.answers import return_filing
 from tests.registry.factories import VALUES
 from tests.registry.test_plans import plan_of
 from tests.upgrade import finishing
@@ -355,6 +356,7 @@ def move_awaiting_office():
     return submit_plan_change(
         plan_of(planned, LATER),
         on=LATER + timedelta(days=7),
+        chosen=[],
         reason="準備が遅れたため（見本）",
         actor=user("shuno-kacho"),
     )
@@ -363,7 +365,7 @@ def move_awaiting_office():
 def call_off_awaiting_head():
     planned = changed_contract(contract_with("見本配送株式会社"), LATER, items="住所、氏名、電話番号")
     return submit_plan_change(
-        plan_of(planned, LATER), on=None, reason="計画を改めたため（見本）", actor=user("shuno-tanto")
+        plan_of(planned, LATER), on=None, chosen=[], reason="計画を改めたため（見本）", actor=user("shuno-tanto")
     )
 
 
@@ -506,7 +508,7 @@ def returned_activity():
     lines = {line.key: line for line in AnswerSheet(version).lines}
     comments = [(lines["purpose"], COMMENT), (lines["items"], ANSWERED_COMMENT)]
     version = return_filing(version, reason="", comments=comments, actor=user("kokai-tanto"))
-    reply_to_comment(version, cell="items", reply=REPLY, actor=user("shuno-tanto"))
+    reply_to_comment(version, comment=version.comments.get(cell="items").pk, reply=REPLY, actor=user("shuno-tanto"))
     return version
 
 

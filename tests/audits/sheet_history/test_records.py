@@ -348,7 +348,9 @@ def test_the_approver_of_a_paper_approval_is_not_the_officer_who_typed_it(ward):
 def test_a_moved_day_has_the_approval_of_its_request(ward, travel):
     travel(date(2023, 9, 1))
     record = accept(ward, drafted(ward, linked_on="R5.10.1"))
-    request = plans.submit_plan_change(Plan(record, CHANGE_DAY), on=date(2023, 11, 1), reason="延期", actor=ward.clerk)
+    request = plans.submit_plan_change(
+        Plan(record, CHANGE_DAY), on=date(2023, 11, 1), chosen=[], reason="延期", actor=ward.clerk
+    )
     travel(date(2023, 9, 5))
     plans.accept_plan_change(plans.approve_plan_change(request, actor=ward.head), actor=ward.office)
     page = history_of(record, ward.auditor)

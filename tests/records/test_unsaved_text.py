@@ -1,5 +1,7 @@
 """Text that an earlier release's editor autosaved is shown on the sheet, to its owner alone."""
 
+import json
+
 import pytest
 from django.urls import reverse
 from django.utils import timezone
@@ -9,6 +11,8 @@ from records.filings.links import sheet_url
 from records.models import EditBuffer
 from records.proposals.services import drafting
 from records.sheets.kinds import LINKAGE, OUTSOURCING
+from signin import buffering
+from signin.models import FormBuffer
 from tests.organization.factories import person
 from tests.records.factories import LINKAGE_VALUES, add_sheet, draft, the_record
 from tests.records.test_filings import press
@@ -50,6 +54,17 @@ def test_a_text_stays_while_another_is_copied_into_its_cell(record):
     clerk = leave_unsaved(record, LINKAGE, purpose=TYPED, linkage_form="専用回線")
     drafting.edit_record(record, values={"purpose": TYPED}, lock=record.lock, actor=clerk)
     assert list(unsaved_lines(Visitor(clerk).open(sheet_url(record))).values()) == ["専用回線"]
+
+
+def test_what_was_typed_on_top_of_it_is_shown_and_discarded_too(record):
+    user = leave_unsaved(record, LINKAGE, purpose=TYPED)
+    typed = json.dumps({"fields": [{"key": "linkage_form", "label": "結合の形態", "value": "専用回線"}]})
+    buffering.keep(user, f"/records/linkage/{record.pk}/edit/#0", "1", typed, at=timezone.now())
+    clerk = Visitor(user)
+    page = clerk.open(sheet_url(record))
+    assert list(unsaved_lines(page).values()) == [TYPED, "専用回線"]
+    press(clerk, page, "一時保存を破棄")
+    assert not FormBuffer.objects.exists()
 
 
 def test_a_colleague_neither_sees_nor_discards_it(record):

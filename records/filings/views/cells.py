@@ -16,6 +16,7 @@ from records.filings.comments import place_comments
 from records.filings.forms import CellForm
 from records.filings.links import sheet_url
 from records.filings.topics import CHANGE_DAY, CHOICE, column_of, find_topic
+from records.filings.unsaved import discard_text
 from records.filings.views.base import cell_url, filing_url, go_to_cell, question_context
 from records.interview.duplicates import warn_of_duplicates
 from records.interview.warnings import tell_of_added_sheets, warn_of_sentences, warn_of_spare_sheets
@@ -23,7 +24,6 @@ from records.models import Proposal, RecordVersion, ReviewComment
 from records.proposals.services import drafting
 from records.proposals.views.base import PROPOSALS, DraftFormView, records_of
 from records.review.checks.running import Checked, check_file
-from records.sheets import buffering
 from records.sheets.kinds import RecordKind
 from records.sheets.stale import in_words_of
 from records.sheets.views.closing import answer_closed
@@ -46,7 +46,7 @@ def open_sheet(request: SignedInRequest, kind: RecordKind, pk: int) -> HttpRespo
 @require_POST
 def discard_buffer(request: SignedInRequest, kind: RecordKind, pk: int) -> HttpResponse:
     record = rules.find(records_of(kind), request.user, "discard_buffer", pk=pk)
-    buffering.forget(request.user, record)
+    discard_text(request.user, record)
     messages.success(request, "一時保存を破棄しました。")
     return go_to(request, sheet_url(record))
 

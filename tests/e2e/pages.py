@@ -132,11 +132,9 @@ EXCUSED = {
     "resume_proposal": "redirects to the first page that has an open question",
     "resume_activity": "redirects to the first page that has an open question",
     "resume_personal_file": "redirects to the first page that has an open question",
-    "autosave_record": "answers a POST with a sentence",
     **dict.fromkeys(["discard_buffer_of_activity", "discard_buffer_of_personal_file"], "answer a POST"),
     "return_proposal": "leads to the review",
-    **dict.fromkeys(["send_back_proposal", "comment_on_proposal"], "lead to the review"),
-    "discard_buffer": "answers a POST and leads back to the editor",
+    "discard_buffer": "answers a POST and leads back to the sheet",
     "remove_record": "answers a POST and leads to the file",
     "print_record": "a PDF",
     "autosave_paper": "a fragment: the sheet of the editor",
@@ -542,7 +540,7 @@ def drafts():
             Page("request_approval", "shuno-tanto", [sheet_draft(kind).proposal_id])
             for kind in (OUTSOURCING, PROVISION)
         ],
-        Page("edit_record", "shuno-tanto", [LINKAGE, unsaved.pk]),
+        Page("request_approval", "shuno-tanto", [unsaved.proposal_id]),
     ]
 
 

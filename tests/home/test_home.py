@@ -49,7 +49,7 @@ def titled(title, status, department, **values):
     """A file in `status` with a title of its own."""
     proposal = files.draft(department=department, **values)
     clerk = person(Role.CLERK, department)
-    proposal = edit_proposal(proposal, title=title, lock=proposal.lock, actor=clerk)
+    proposal = edit_proposal(proposal, title=title, filing_reason="", lock=proposal.lock, actor=clerk)
     if status == Status.DRAFT:
         return proposal
     proposal = steps.request_approval(proposal, actor=clerk)

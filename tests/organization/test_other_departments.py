@@ -100,7 +100,7 @@ def drafted_changes(department, record):
 
 def returned_record(department, reviewer, partner_name):
     proposal = records.submitted(department=department, partner_name=partner_name)
-    places = [Place("purpose", "目的", "", "purpose")]
+    places = [Place("purpose", "目的", "")]
     part = records.the_record(proposal)
     comment_on_proposal(proposal, part=part, places=places, texts={"purpose": COMMENT}, actor=reviewer)
     return records.the_record(steps.return_proposal(proposal, reason="コメントのとおり", actor=reviewer))

@@ -27,6 +27,9 @@ pytestmark = [pytest.mark.django_db, pytest.mark.quick]
 # Lines of the table that are no page of their own, each with the reason.
 WITHOUT_PAGE = {
     "carry_correction": "a part of correct_record and correct_paper: the slip leaves the copy, too",
+    "edit_record": "a part of answer_cell and answer_questions",
+    "comment_on_proposal": "the review's page takes it",
+    "send_back_proposal": "the review's page takes it",
     "schedule_proposal": "the agenda of a meeting does it",
     "unschedule_proposal": "the agenda of a meeting does it",
     "report_instead": "the agenda of a meeting does it",
@@ -86,7 +89,7 @@ def test_every_line_has_a_page():
 
 
 def test_the_walk_finds_the_pages_of_every_application():
-    assert {"home", "admin", "activity_list", "edit_record", "accept_proposal"} <= set(page_names())
+    assert {"home", "admin", "activity_list", "answer_cell", "accept_proposal"} <= set(page_names())
     assert {"home", "date_echo", "create_activity", "proposal_list", "admin:index"} <= set(pages_without_object())
 
 

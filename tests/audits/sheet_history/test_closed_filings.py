@@ -31,7 +31,7 @@ TALK = (RETURNED, COMMENT, REASON, "差戻し", "修正は不要")
 def record(ward):
     draft = records.change(ward, records.accept(ward, records.drafted(ward)), purpose=RETURNED)
     proposal = records.submit(ward, draft)
-    places = [Place("purpose", "目的", "", "purpose")]
+    places = [Place("purpose", "目的", "")]
     comment_on_proposal(proposal, part=draft, places=places, texts={"purpose": COMMENT}, actor=ward.office)
     steps.return_proposal(proposal, reason=f"{REASON}\n目的：{COMMENT}", actor=ward.office)
     return records.accept(ward, records.edit(draft, ward.clerk, purpose=ACCEPTED))

@@ -170,7 +170,7 @@ def test_each_correction_after_a_return_has_the_comment_of_that_return(ward):
     record = drafted(ward)
     for comment, purpose in [("効果も記載", "経費を削減する。"), ("対象も記載", "郵送の経費を削減する。")]:
         proposal = submit(ward, record)
-        places = [Place("purpose", "目的", "", "purpose")]
+        places = [Place("purpose", "目的", "")]
         comment_on_proposal(proposal, part=record, places=places, texts={"purpose": comment}, actor=ward.office)
         steps.return_proposal(proposal, reason="コメントのとおり", actor=ward.office)
         edit(record, ward.clerk, purpose=purpose, responsible="別の課長")
@@ -221,7 +221,7 @@ def test_a_reply_and_a_comment_that_the_same_save_settled_on_another_sheet(ward)
     )
     proposal = submit(ward, record)
     for part, name, text in [(other, "purpose", "効果も記載"), (record, "provided_items", "必要ですか")]:
-        places = [Place(name, "欄", "", name)]
+        places = [Place(name, "欄", "")]
         comment_on_proposal(proposal, part=part, places=places, texts={name: text}, actor=ward.office)
     steps.return_proposal(proposal, reason="コメントのとおり", actor=ward.office)
     settled, kept = proposal.comments.all()

@@ -53,7 +53,7 @@ def test_the_last_day_is_included(route):
         assert ("適用の最終日" in page, "13年4月1日" in page or "13.4.1" in page) == (True, False), shown
 
 
-def test_a_released_condition_on_the_end_compares_the_day_that_files_hold():
+def test_a_saved_condition_on_the_end_compares_the_day_that_files_hold():
     admin_user = person(Role.ADMIN)
     ReminderDay(days=45, valid_to=APRIL).save_as(SYSTEM, action="edit_reference")
     DepartmentFactory(valid_to=APRIL)

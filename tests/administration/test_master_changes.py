@@ -113,8 +113,8 @@ def test_no_change_a_wrong_day_and_a_second_click_add_no_period(office, fees):
     for day in ("", "R6.2.30", "R5.3.31"):
         assert list(change(office, FEES, sheet_cost=20, effective_on=day)) == ["effective_on"]
     sent = served(office, FEES) | {"sheet_cost": 20}
-    released = sent | {"page_token": ""}
-    assert [office.post(FEES, values).status_code for values in (sent, sent, released)] == [303, 303, 422]
+    from_another_tab = sent | office.tokens_for(FEES)
+    assert [office.post(FEES, values).status_code for values in (sent, sent, from_another_tab)] == [303, 303, 422]
     assert FeeSchedule.objects.count() == 2
     assert office.get("/masters/organ-heads/change/").status_code == 403
     assert office.get("/masters/training-kinds/change/").status_code == 404

@@ -18,8 +18,8 @@ GOES_BACK = re.compile(
     "(undo|reopen|revoke|take_back|send_back|return|remove|cancel|withdraw|drop|abandon|reject|un|strike_out|end_own"
     "|withhold|take_down)"
 )
-# Reverses that were released without `needs_reason`; demanding one now would refuse their POSTs. Add none.
-RELEASED_WITHOUT_REASON = {
+# Reverses whose pages ask for no reason. Add none.
+WITHOUT_REASON = {
     "cancel_import",
     "cancel_job",
     "cancel_paper_request",
@@ -102,7 +102,7 @@ def fault_of_reverse(action, rules, writing):
     if name not in WITHOUT_PAGE | ON_OTHER_PAGES and name not in {route.name for route in routes()}:
         return "has no page"
     is_step_again = GOES_BACK.match(action) and not GOES_BACK.match(name)
-    if not (is_step_again or rules[name].needs_reason or name in RELEASED_WITHOUT_REASON | REASON_IN_SERVICE):
+    if not (is_step_again or rules[name].needs_reason or name in WITHOUT_REASON | REASON_IN_SERVICE):
         return "needs no reason"
     return ""
 
@@ -132,7 +132,7 @@ def test_the_check_refuses(changed, fault):
 
 def test_the_exceptions_are_still_needed():
     reverses = {rule.reverse for rule in RULES.values()}
-    excepted = RELEASED_WITHOUT_REASON | REASON_IN_SERVICE
+    excepted = WITHOUT_REASON | REASON_IN_SERVICE
     assert {name for name in excepted if name not in reverses or RULES[name].needs_reason} == set()
     assert {name for name in FINAL_WITHOUT_CAUSE if not RULES[name].final} == set()
     assert set(ON_OTHER_PAGES) <= reverses

@@ -10,6 +10,7 @@ from disclosures.appeals.services.parties import Person, add_party
 from disclosures.cases.services.receiving import receive_request
 from disclosures.deadlines.services.deadlines import recount
 from disclosures.kinds import RequestKind
+from disclosures.letters.gaps import unfilled
 from disclosures.letters.services import HEAD, draft_letter, edit_letter, issue_letter, words_of
 from disclosures.letters.subjects import PARTY_LETTERS, subjects_of
 from disclosures.models import (
@@ -204,6 +205,10 @@ def issued(letter, **given):
 def text(letter, key):
     """What a section of the letter says."""
     return next(one["text"] for one in words_of(letter)["sections"] if one["key"] == key)
+
+
+def unfilled_labels(words):
+    return [gap.label for gap in unfilled(words)]
 
 
 def album():

@@ -120,9 +120,9 @@ def test_a_withdrawn_request_counts_as_decided_only_while_it_has_an_appeal():
     """The steps of an appeal are barred on a withdrawn request."""
     case = closed(decided(kind=OutcomeKind.WITHDRAWN))
     appeal = file_inaction_appeal(case, filed_on=DECIDED_ON, claim="", on=CLOSED_ON, actor=SYSTEM)
-    assert reopen_request(case, reason="審査請求があったため", actor=SYSTEM).status == RequestStatus.DECIDED
+    assert again(case).status == RequestStatus.DECIDED
     remove_appeal(appeal, reason="誤り", actor=SYSTEM)
-    assert again(case).status == RequestStatus.WITHDRAWN
+    assert reopen_request(case, reason="誤り", actor=SYSTEM).status == RequestStatus.WITHDRAWN
 
 
 @pytest.mark.parametrize("years", [0, 101])

@@ -314,7 +314,7 @@ def test_what_was_typed_stays_when_the_request_was_withdrawn_meanwhile(office, c
     )
     page = refused.content.decode()
     assert (refused.status_code, "現在「取下げ」のため" in page, REASON in page) == (422, True, True)
-    assert office.get(url("decide_request", case.pk)).status_code == 403
+    assert office.get(url("decide_request", case.pk)).status_code == 409
 
 
 def test_a_correction_is_not_closed_before_its_recipients_are_looked_for(office):

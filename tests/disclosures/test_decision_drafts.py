@@ -363,8 +363,8 @@ def test_what_was_typed_outlasts_another_line_that_changes_and_a_kind_without_it
     assert press(desk.clerk, case).status_code == 303
     assert all(words in text(case.letters.get(), "execution") for words in ("場所　北庁舎", "以後となります"))
     remember_settings({"place": "本庁舎"}, actor=SYSTEM)
-    refusal = {"kind": "refused", "reason": "相談者の生命を害する具体的なおそれがあるため。", "doubts_seen": []}
-    assert press(desk.clerk, case, **refusal).status_code == 303
+    refusal = {"kind": "refused", "reason": "相談者の生命を害する具体的なおそれがあるため。"}
+    assert press(desk.clerk, press(desk.clerk, case, preview="1", **refusal)).status_code == 303
     assert "北庁舎" not in LETTERS.page(case.letters.get(), {})
     assert press(desk.clerk, case, reason="", **withheld()).status_code == 303
     letter = case.letters.get()

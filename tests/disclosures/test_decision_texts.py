@@ -23,7 +23,7 @@ from organization.models import Department, Role
 from printing.prose.filling import TO_FILL
 from tests.disclosures.factories import ground, proof_kind, received, reference, requester_kind
 from tests.disclosures.letters import drafted, text
-from tests.disclosures.pages import desk_form
+from tests.disclosures.pages import desk_form, title_keys
 from tests.disclosures.standing import again
 from tests.disclosures.steps import TITLE, all_titles, asked, documented, name_withheld, notified
 from tests.disclosures.test_answer_page import document, part
@@ -190,7 +190,7 @@ def test_neither_the_result_nor_the_departments_parts_are_decided_until_the_offi
     action, served = desk_form(page)
     served |= SUBMIT | BLANKS
     assert (desk.clerk.post(action, served).status_code, case.outcomes.count()) == (422, 0)
-    assert desk.clerk.post(action, served | {"kind": "partial"}).status_code == 303
+    assert desk.clerk.post(action, served | {"kind": "partial", "checked_titles": title_keys(page)}).status_code == 303
 
 
 def test_a_phrase_of_the_offices_own_stands_before_the_facts_that_were_typed_for_a_part(desk):

@@ -8,7 +8,7 @@ from django.core.exceptions import ValidationError
 from disclosures.cases.services.rows import WrongDay
 from disclosures.deadlines.services.extending import NothingExtended, extend_request, notify_mass, take_back_extension
 from disclosures.deadlines.terms import NoExtension, NoticeTooLate
-from disclosures.decisions.services.deciding import remove_outcome
+from disclosures.decisions.services.deciding import notify_outcome, remove_outcome
 from disclosures.models import RequestStatus
 from history.errors import ReasonRequired, StaleEdit
 from history.writing import SYSTEM
@@ -58,6 +58,8 @@ def test_of_a_mass_of_documents_a_part_is_decided_first_and_the_rest_by_the_day_
     case = again(told_of_mass(case))
     assert case.due_on == date(2024, 8, 2)
     outcome = decided(case, part="相談票", leaves_rest=True, decided_on=TODAY, on=TODAY)
+    assert again(case).due_on == date(2024, 8, 2)
+    notify_outcome(outcome, notified_on=TODAY, on=TODAY, actor=SYSTEM)
     assert again(case).due_on == date(2024, 12, 27)
     remove_outcome(outcome, reason="書きまちがい", actor=SYSTEM)
     assert again(case).due_on == date(2024, 8, 2)

@@ -41,7 +41,7 @@ from printing.models import SheetLayout
 from printing.prose.filling import TO_FILL
 from tests.client import Client
 from tests.disclosures.factories import PERSON, RECEIVED_ON, proof_kind, received, requester_kind
-from tests.disclosures.letters import LATER, drafted, edited, issued, own_layout, text, ward
+from tests.disclosures.letters import LATER, drafted, edited, issued, own_layout, text, unfilled_labels, ward
 from tests.disclosures.pages import tab
 from tests.disclosures.standing import again
 from tests.disclosures.steps import ON, asked, correction, decided, documented, executed, heard, name_withheld, notified
@@ -260,9 +260,9 @@ def test_a_transfer_has_a_letter_to_the_receiver_and_a_notice_without_advice(cas
     case = decided(case, OutcomeKind.TRANSFERRED, reason="都が作成したため。", particulars=moved).case
     notice = drafted(case)
     assert "審査請求" not in page(notice)
-    assert letters.gaps(letters.words_of(notice)) == ["移送先の連絡先"]
+    assert unfilled_labels(letters.words_of(notice)) == ["移送先の連絡先"]
     words = letters.words_of(issued(drafted(case, LetterKind.TRANSFER)))
-    assert (words["to_name"], words["to_address"], letters.gaps(words)) == ("東京都知事　様", "", [])
+    assert (words["to_name"], words["to_address"], unfilled_labels(words)) == ("東京都知事　様", "", [])
 
 
 def test_a_letter_offers_no_day_of_disclosure_before_the_objector_has_had_two_weeks(case):

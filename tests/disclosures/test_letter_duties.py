@@ -242,6 +242,8 @@ def test_the_notice_of_an_extension_stays_a_step_after_the_decision(rows):
         **BY,
     )
 
+    case.store_as(SYSTEM, action="load_demo", is_notice_unsent=None)  # as early releases stored it
+
     def step():
         (one,) = (one for one in steps_of(again(case), {"draft_letter"}, ON) if one.title == "期限の延長の通知")
         return one.done, one.optional, bool(one.button)

@@ -3,6 +3,7 @@
 from datetime import timedelta
 
 import pytest
+from django.urls import reverse
 from django.utils import timezone
 
 from disclosures.letters.gaps import gaps_of
@@ -14,6 +15,7 @@ from history.writing import SYSTEM
 from tests.disclosures.pages import desk_form
 from tests.disclosures.test_desk import BLANKS, SUBMIT, answered_request, office, press
 from tests.dispatches.desk import TODAY, browser, dispatch_of
+from tests.printing.papers import fold, text_of
 from tests.wards import shared
 from tests.writes import refused
 
@@ -61,6 +63,15 @@ def test_days_that_are_still_far_enough_stay_as_they_were_approved(desk, let_pas
     let_pass(7)
     press(browser(desk.people.clerk), case)
     assert told_by(case.letters.issued().get()).offered_days == (day(14), day(21))
+
+
+def test_a_draft_that_is_printed_for_an_approval_on_paper_bears_the_rule_and_the_issued_letter_does_not(desk):
+    submit(desk, desk.case, 1, 7)
+    url = reverse("print_letter", args=[desk.case.pk, desk.case.letters.get().pk])
+    assert fold(RULE) in fold(text_of(desk.clerk.get(url).getvalue()))
+    press(desk.head, desk.case)
+    press(desk.clerk, desk.case)
+    assert fold(RULE) not in fold(text_of(desk.clerk.get(url).getvalue()))
 
 
 def test_days_that_end_on_the_date_of_the_letter_are_refused(desk):

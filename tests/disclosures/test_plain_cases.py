@@ -288,7 +288,7 @@ def test_a_further_document_asks_for_the_drafted_decision_again(w):
 def test_a_decision_that_stands_takes_no_further_documents(w):
     case = notified(documented(received(), Found("相談票", 2))).case
     for route in ("refer_request", "edit_documents"):
-        assert Visitor(w.clerk).open(reverse(route, args=[case.pk])).status == 403
+        assert Visitor(w.clerk).open(reverse(route, args=[case.pk])).status == 409
 
 
 def test_a_lawyer_gets_the_papers_of_an_appeal_and_they_name_the_appellant(w):

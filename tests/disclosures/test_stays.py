@@ -103,7 +103,7 @@ def test_a_stay_is_lifted_and_ordered_again_each_time_with_its_notices(w):
 def test_no_correction_of_the_record_puts_a_disclosure_under_a_stay(w):
     order = hearing.stay_disclosure(w.appeal, happened_on=STAYED, **BY)
     lifting = hearing.lift_stay(w.appeal, happened_on=RULED, **BY)
-    executed(w.outcome, on=RULED + 5 * DAY)
+    executed(w.outcome, on=RULED + 5 * DAY, despite_appeal=True)
     for event, words in ((order, "後の登録から順に"), (lifting, "執行停止の期間中")):
         with pytest.raises(DomainError, match=words):
             hearing.remove_appeal_event(event, reason="誤り", actor=SYSTEM)

@@ -46,7 +46,7 @@ def test_a_correction_is_asked_settled_and_taken_back(case, office):
     assert again(case).due_on == case.due_on
     back = url("take_back_request_correction", case.pk, row.pk)
     assert office.post(back, {"reason": ""}).status_code == 422
-    assert office.post(back, {"reason": "誤り"}).status_code == 303
+    assert office.post(back, {"reason": "誤り", "is_false_entry": "on"}).status_code == 303
     assert office.get(back).status_code == 404
 
 
@@ -59,7 +59,9 @@ def test_an_extension_is_told_and_taken_back(case, office):
     mass = url("notify_mass", case.pk)
     both = boxes(office, mass) | {"rest_by": "R20.3.31", "mass_reason": "大量"}
     assert "延長しません" in office.post(mass, both).content.decode()
-    assert office.post(url("take_back_extension", case.pk), {"reason": "誤り"}).status_code == 303
+    assert (
+        office.post(url("take_back_extension", case.pk), {"reason": "誤り", "is_false_entry": "on"}).status_code == 303
+    )
     both = boxes(office, mass) | {"rest_by": "R20.3.31", "mass_reason": "大量"}
     assert office.post(mass, both | SENT).status_code == 303
     page = whole_page(office, case)

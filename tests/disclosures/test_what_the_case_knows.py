@@ -21,7 +21,7 @@ from history.writing import SYSTEM
 from organization.models import Role
 from printing.prose.filling import TO_FILL
 from tests.disclosures.factories import RECEIVED_ON, received
-from tests.disclosures.letters import LATER, drafted, edited, issued, text, ward
+from tests.disclosures.letters import LATER, drafted, edited, issued, text, unfilled_labels, ward
 from tests.disclosures.pages import desk_form, whole_page
 from tests.disclosures.standing import again
 from tests.disclosures.steps import ON, correction, decided, documented, remedied
@@ -117,7 +117,7 @@ def test_a_partial_correction_names_both_parts_and_each_recipient_is_told_what_w
     case = correction(information="納付の記録")
     decided(case, OutcomeKind.PARTLY_ACCEPTED, reason="電話のメモは、事実と認められるため。")
     notice = drafted(again(case), paper_day=ON)
-    assert letters.gaps(letters.words_of(notice)) == ["請求に応じる部分およびその内容", "請求に応じない部分"]
+    assert unfilled_labels(letters.words_of(notice)) == ["請求に応じる部分およびその内容", "請求に応じない部分"]
     issued(edited(notice, granted="納付日を5月1日に訂正する。", declined="電話のメモ"))
     remedied(again(case), ON + DAY)
     list_recipients(case, recipients=[Recipient("東京都知事"), Recipient("見本市長")], actor=SYSTEM)

@@ -26,7 +26,7 @@ from councils.papers.services import add_paper
 from disclosures.appeals.services.course import consult_appeal, file_appeal, report_appeal, rule_appeal
 from disclosures.decisions.services.deciding import notify_outcome, remove_outcome
 from disclosures.decisions.services.documents import Found
-from disclosures.letters.services import draft_first_notice, issue_letter
+from disclosures.letters.services import issue_letter
 from disclosures.letters.waiting import EXECUTION
 from disclosures.models import LetterKind, OutcomeKind, Ruling
 from dispatches.models import Way
@@ -114,7 +114,7 @@ def awaiting_approval(number="見本第101号", wished_method="copy", postage=No
     steps.answered(referral, on=TODAY)
     case.refresh_from_db()
     outcome = steps.decided(case, decided_on=TODAY, on=TODAY, actor=clerk)
-    letter = draft_first_notice(outcome, on=TODAY, actor=clerk)
+    letter = letters.drafted(outcome.case, paper_day=TODAY, actor=clerk)
     texts = {}
     if postage:
         offer = letters.text(letter, EXECUTION)

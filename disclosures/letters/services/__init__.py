@@ -8,7 +8,6 @@ from disclosures.letters.services.deliveries import follow_return, follow_sendin
 from disclosures.letters.services.drafts import (
     HEAD,
     draft_correction,
-    draft_first_notice,
     draft_letter,
     drop_letter,
     edit_letter,
@@ -36,7 +35,6 @@ __all__ = [
     "TellsWhoAsks",
     "check_letter",
     "draft_correction",
-    "draft_first_notice",
     "draft_letter",
     "drop_letter",
     "edit_letter",

@@ -19,7 +19,7 @@ from disclosures.letters.services.errors import NothingToTell, refuse_barred
 from disclosures.letters.services.texts import seal_words, words_of
 from disclosures.letters.subjects import ABOUT, Subject, subjects_of
 from disclosures.letters.told import told_in
-from disclosures.models import DisclosureRequest, Letter, LetterKind, LetterStatus, Outcome, OutcomeKind
+from disclosures.models import DisclosureRequest, Letter, LetterStatus
 from disclosures.requesters.services.people import look_at_requester
 from dispatches.models import UNDELIVERED, Dispatch
 from dispatches.services import approvals, issues
@@ -63,13 +63,6 @@ def preview_letter(case: DisclosureRequest, about: str, person: Mapping[str, str
     letter, words = _new_letter(case, subject, on, person)
     seal_words(letter, words)
     return letter
-
-
-def draft_first_notice(outcome: Outcome, *, on: date, actor: Actor) -> Letter:
-    """The first letter that a new decision needs: the 移送書 of a 移送, else its notice. Raises as `draft_letter`."""
-    kind = LetterKind.TRANSFER if outcome.kind == OutcomeKind.TRANSFERRED else LetterKind.DECISION
-    about = next((one.key for one in subjects_of(outcome.case) if (one.kind, one.outcome) == (kind, outcome)), "")
-    return draft_letter(outcome.case, about=about, paper_day=on, actor=actor)
 
 
 @transaction.atomic

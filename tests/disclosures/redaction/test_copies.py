@@ -264,13 +264,14 @@ class TestSubmitted:
             remove_original(self.document, original=self.document.originals.get().pk, reason="誤り", actor=self.maker)
 
     def test_a_flattened_outside_pdf_is_recorded_without_a_second_upload(self):
+        approve(self.document, self.checker)
         outcome, office = disclosed(self.document), browser(self.maker)
         key = send(office, written(more=f'<div style="{BLACK}"></div>')).context["check"].folder.key
         office.post(reverse("flatten_copy", args=[key]), {"colour": "grey"})
         digest = digest_of(office.post(work().result_url, {"pages": ["1"]}).content)
         address = reverse("execute_disclosure", args=[outcome.case_id, outcome.pk])
         assert digest not in browser(self.checker).get(address).text
-        press(office, office.get(address), "を登録", method="online", prepared=digest, file="")
+        press(office, office.get(address), "を登録", method="online", prepared=digest, sheets="", fee="0", file="")
         assert Execution.objects.values_list("copy_digest", "sheets").get() == (digest, 1)
 
     def test_after_a_ruling_a_new_version_starts_from_the_old_marks(self):

@@ -3,7 +3,6 @@
 import json
 
 import pytest
-from django.core.exceptions import ValidationError
 
 from disclosures.decisions.services.documents import Found
 from disclosures.models import Copy
@@ -114,7 +113,7 @@ def test_a_word_that_another_document_withholds_stops_the_copy_in_whichever_orde
         assert len(groups(checker, ON, "copies")) == 1
         assert Notice.objects.filter(text__contains="確認待ちに戻りました", user__in=[maker, checker]).count() == 2
         assert browser(maker).get(url("download_approved_copy", first)).status_code == 409
-        with refused(ValidationError, match="承認された写しではない"):
+        with refused(DomainError, match="写しが承認されていない"):
             executed(outcome, FitCopy(copy.digest))
     executed(outcome, FitCopy(copy.digest))
     for document, words in ((second, SHELTER), (first, "今後の連絡")):

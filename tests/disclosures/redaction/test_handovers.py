@@ -19,6 +19,7 @@ from disclosures.letters.paper_kind import LETTERS
 from disclosures.letters.services import words_of
 from disclosures.models import Execution, FeeSchedule
 from disclosures.redaction.copies import FitCopy
+from history.errors import DomainError
 from history.writing import SYSTEM
 from notices.models import Notice
 from organization.models import Role
@@ -98,7 +99,7 @@ def test_a_copy_that_waits_for_its_check_is_not_its_makers_task_for_a_week(built
 def test_a_request_does_not_close_over_a_document_whose_copy_never_left(built):
     outcome, office = disclosed(built.first), browser(built.maker)
     with refused(ValidationError, match="実施する文書を選択"):
-        executed(outcome, FitCopy(draft(built.first).copy.digest), documents=[])
+        executed(outcome, documents=[])
     page = opened(office, outcome)
     assert proposed(page) == ([built.first.pk], "1", "10")
     both = {"documents": [built.first.pk, built.second.pk], "sheets": "2", "fee": "20"} | PAID
@@ -193,7 +194,7 @@ def test_the_comparison_stops_a_printed_copy_and_a_copy_that_left_stays_known(bu
     outcome, copy = disclosed(built.first), FitCopy(draft(built.first).copy.digest)
     with rolled_back("marked between the print and the handover"):
         hide(built.second, SHELTER)
-        with refused(ValidationError, match="原本との照合で、1ページ"):
+        with refused(DomainError, match="文書1の写しが承認されていない"):
             executed(outcome, documents=[built.first])
     executed(outcome, copy, documents=[built.first])
     repeated = executed(outcome, copy, documents=[built.first], is_repeated=True, fee=0)

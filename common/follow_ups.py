@@ -13,7 +13,6 @@ from django import forms
 from django.core.exceptions import ValidationError
 from django.forms.boundfield import BoundField
 
-from common import explicit_answers
 from common.rows import RowsFormField, RowsWidget
 
 MOST_FOLLOW_UPS = 8  # the numbers that the stylesheet knows
@@ -86,7 +85,6 @@ def drop_answers(form: forms.BaseForm, fields: Iterable[BoundField]) -> None:
         for name in names:
             data.pop(name, None)
         field.field.required = False
-        explicit_answers.waive_answer(field.field)
     form.data = data
 
 

@@ -75,7 +75,7 @@ class WardBoundField(BoundField):
     def need(self) -> str:
         """「必須」 when the field is needed, now or (`needed` of the form) before the paper can be submitted."""
         is_needed = self.is_missing or self.field.required or self.name in getattr(self.form, "needed", ())
-        return "必須" if is_needed or explicit_answers.requires_answer(self.field) else ""
+        return "必須" if is_needed else ""
 
     @property
     def is_missing(self) -> bool:
@@ -167,7 +167,6 @@ class WardFormMixin:
             _speak_japanese(field, str(field.label or name))
             _take_texts_only(field, str(field.label or name))
         limit_texts(self)
-        explicit_answers.require_answers(self)  # type: ignore[arg-type]
         take_texts_as_seen(self)  # type: ignore[arg-type]  # the form that this is mixed into
         refuse_grouping_stops(self)  # type: ignore[arg-type]
         super().full_clean()  # type: ignore[misc]  # the form that this is mixed into

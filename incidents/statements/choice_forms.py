@@ -71,7 +71,7 @@ class ChoicesForm(OfferedLinesForm):
             widget=forms.CheckboxSelectMultiple(attrs={"class": "boxes-v"}),
         )
         # The facts can change after the page was opened. Rows that it did not show must not count as declined.
-        self.fields[_CHANGES] = ask(field, required=False)
+        self.fields[_CHANGES] = ask(field)
         self.move_field(_CHANGES, after=f"text_{OWN_WORDS}")
 
     def _offer_marks(self, unknown: Collection[str]) -> None:

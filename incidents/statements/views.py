@@ -14,7 +14,7 @@ from django.utils.functional import cached_property
 from django.views.decorators.cache import cache_control
 from django.views.decorators.http import require_GET
 
-from common.explicit_answers import ask, yes_or_no
+from common.explicit_answers import yes_or_no
 from common.repeated_reads import shares_reads
 from common.views import go_to
 from dispatches.forms import ISSUING, LEFT
@@ -330,7 +330,8 @@ class IssueStatementView(IssueMixin, WordedStatementView):
                     "sent_on"
                 ].help_text += "この日を公表日として、対外的な概要を公表ページにも掲載します。掲載は取り消せません。"
         if is_postable_sequel(self.object, self.today):
-            form.fields["posts"] = ask(self._posting_question(), required=SUBMIT not in form.data)
+            form.fields["posts"] = self._posting_question()
+            form.fields["posts"].required = SUBMIT not in form.data
             form.needed = form.needed | {"posts"}
         return form
 

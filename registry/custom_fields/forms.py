@@ -38,7 +38,7 @@ def _form_field(field: CustomField, version: FiledVersion) -> forms.Field:
     form_field.help_text = field.hint
     if field.is_public:
         form_field.help_text += "（公表する項目です）"
-    return explicit_answers.ask(form_field, required=False)
+    return explicit_answers.ask(form_field)
 
 
 def custom_names(form: forms.BaseForm) -> list[str]:

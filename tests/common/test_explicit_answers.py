@@ -1,6 +1,5 @@
-"""A page must answer a question; a released program, which lacks the marker, need not."""
+"""A question is served with nothing chosen, and must be answered."""
 
-import pytest
 from lxml import html
 
 from common.explicit_answers import question, yes_or_no
@@ -17,6 +16,7 @@ def untouched():
 
 
 def test_the_untouched_page_is_refused():
+    assert untouched() == {}
     errors = HandoverForm(untouched()).errors
     assert errors == {"fee": ["費用を選択してください。"], "is_checked": ["本人確認を選択してください。"]}
 
@@ -25,13 +25,6 @@ def test_no_is_an_answer():
     form = HandoverForm(untouched() | {"fee": "owed", "is_checked": "False"})
     assert form.is_valid()
     assert form.cleaned_data == {"fee": "owed", "is_checked": False}
-
-
-@pytest.mark.parametrize(("posted", "is_checked"), [({}, False), ({"is_checked": "on"}, True)])
-def test_a_released_post_keeps_its_meaning(posted, is_checked):
-    form = HandoverForm(posted)
-    assert form.is_valid()
-    assert form.cleaned_data == {"fee": "", "is_checked": is_checked}
 
 
 def test_each_refused_radio_button_is_described_by_the_help_and_the_error():

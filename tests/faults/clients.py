@@ -8,6 +8,8 @@ from urllib.parse import urlencode
 from django.conf import settings
 from django.urls import reverse
 
+from history import page_tokens
+
 CSRF = "c" * 32
 
 
@@ -21,13 +23,17 @@ class Answer(NamedTuple):
 NONE = Answer(0, "")
 
 
+def _page_token() -> str:
+    return page_tokens.new_token(page_tokens.Opening(0, ""))
+
+
 def ask(port: int, session: str, address: str, form: dict | None = None) -> Answer:
     """A page, or with `form` a step, by the browser of who has this session."""
     headers = {
         "Cookie": f"{settings.SESSION_COOKIE_NAME}={session}; {settings.CSRF_COOKIE_NAME}={CSRF}",
         "Content-Type": "application/x-www-form-urlencoded",
     }
-    sent = urlencode(form | {"csrfmiddlewaretoken": CSRF}) if form else None
+    sent = urlencode(form | {"csrfmiddlewaretoken": CSRF, page_tokens.FIELD: _page_token()}) if form else None
     server = http.client.HTTPConnection("127.0.0.1", port, timeout=20)
     try:
         server.request("POST" if form else "GET", str(address), sent, headers)

@@ -3,7 +3,6 @@
 from datetime import timedelta
 
 import pytest
-from django.test import Client
 from django.urls import reverse
 
 from dispatches.services.afterwards import record_sending
@@ -12,6 +11,7 @@ from incidents.cases.services.measures import edit_measures
 from incidents.duties.services.duties import exempt_notice
 from incidents.models import Incident, ReleasePosting, Statement
 from incidents.publication.services.postings import post_release, take_down_release
+from tests.client import Client
 from tests.dispatches.desk import dispatch_of
 from tests.ending import end_transaction
 from tests.incidents.desk_user import DeskUser, officer_with_policy

@@ -15,6 +15,7 @@ from councils.meetings.services.outcomes import settle_items
 from councils.models import Convocation, Distribution, Meeting
 from councils.papers.packet_contents import OUTDATED, is_outdated
 from councils.papers.services import add_paper, distribute, number_file_papers
+from dispatches.services.issues import Particulars
 from history.writing import SYSTEM
 from organization.models import Role
 from records.states import Status
@@ -178,7 +179,11 @@ def test_an_unsent_notice_of_a_moved_meeting_is_not_offered_for_sending(secretar
 def test_a_prepared_meeting_is_a_wait_until_its_agenda_changes(secretary, staff, coming):
     item = asked(coming)
     add_paper(item, title="見本", text="１ 概要", is_ready=True, actor=SYSTEM)
-    distribute(convene_meeting(coming, actor=SYSTEM), pdf(), actor=SYSTEM)
+    distribute(
+        convene_meeting(coming, particulars=Particulars(sent_on=timezone.localdate()), actor=SYSTEM),
+        pdf(),
+        actor=SYSTEM,
+    )
     assert not tasks(staff, "meetings")[0].is_awaited  # its 諮問書 is missing
     coming.body.store_as(SYSTEM, action="edit_reference", omits_letters=True)
     assert tasks(staff, "meetings")[0].is_awaited
@@ -192,7 +197,7 @@ def test_a_prepared_meeting_is_a_wait_until_its_agenda_changes(secretary, staff,
 @pytest.mark.both_engines
 def test_the_page_says_what_of_the_agenda_differs_from_the_notice_that_was_sent(secretary, coming):
     first, second = (put_on_agenda(coming, proposal_in("accepted"), kind="report", actor=SYSTEM) for _ in range(2))
-    convene_meeting(coming, actor=SYSTEM)
+    convene_meeting(coming, particulars=Particulars(sent_on=timezone.localdate()), actor=SYSTEM)
 
     def after(row, **values):
         row.store_as(SYSTEM, action="edit_agenda_item", **values)

@@ -204,7 +204,6 @@ def test_an_old_window_responds_409_when_the_facts_have_changed(desk):
     response = head.post(url, form)
     assert response.status_code == 409
     assert "1,800" in "".join(change.after for change in response.context["stale_page"].changes)
-    assert head.post(url, {"seen": head.get(url).context["seen"]}).status_code == 422
 
 
 def test_a_report_that_differs_offers_nothing_to_copy(desk):

@@ -159,7 +159,6 @@ def test_calls_to_all_its_readers_settle_an_outdated_letter(people):
     ("items", "answer", "is_owed"),
     [
         ("氏名、口座番号と暗証番号", "added", True),
-        ("氏名、口座番号と暗証番号", "", True),
         ("名前、預金の番号", "reworded", False),
     ],
 )

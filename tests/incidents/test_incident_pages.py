@@ -76,7 +76,7 @@ def test_the_page_of_a_report_sent_again_with_another_case_keeps_it_and_sends_it
 def test_a_day_to_come_is_refused_beside_its_box():
     department = DepartmentFactory()
     clerk = signed_in(Role.CLERK, department)
-    given = typed(clerk, department=department.pk)
+    given = typed(clerk, department=department.pk, actor="contractor")
     for name in ("occurred_on", "noticed_on", "department_knew_on"):
         with rolled_back(name):
             for day in ("R30.1.1", format_date(timezone.localdate() + timedelta(days=1))):
@@ -102,7 +102,7 @@ def test_what_does_not_fit_is_told_beside_its_box_and_nothing_is_saved():
     usual = typed(clerk, department=department.pk)
     cases = [
         ({"noticed_on": "R6.5.9"}, "より前です"),
-        ({"department_knew_on": "令和6年4月"}, "より前です"),
+        ({"actor": "contractor", "department_knew_on": "令和6年4月"}, "より前です"),
         ({"persons": "36名"}, "数字だけで"),
         ({"occurred_on": "令和6年2月30日"}, "2月30日"),
         ({"occurred_on": ""}, "発生日を入力してください"),
@@ -195,7 +195,7 @@ def test_a_case_is_cancelled_with_a_reason_and_stays():
 def test_a_department_no_longer_edits_what_the_office_has_taken_over():
     department = DepartmentFactory()
     incident = reporting.accept_incident(reported(department), actor=SYSTEM)
-    assert signed_in(Role.CLERK, department).get(reverse("edit_incident", args=[incident.pk])).status_code == 403
+    assert signed_in(Role.CLERK, department).get(reverse("edit_incident", args=[incident.pk])).status_code == 409
 
 
 def test_cases_of_a_year_go_by_when_they_occurred():

@@ -199,7 +199,7 @@ class TestAfterTheIssue:
 def test_the_page_issues_it_and_keeps_what_was_typed_when_it_is_refused():
     office = signed_in(Role.OFFICE)
     closed_without_outcome()
-    typed = boxes(office, URL) | {"issued_on": "R7.3.31", "remark": "調べている。"}
+    typed = boxes(office, URL) | {"issuing": "left", "issued_on": "R7.3.31", "remark": "調べている。"}
     refused = office.post(URL, typed)
     assert refused.status_code == 422
     assert "調べている。" in refused.content.decode()

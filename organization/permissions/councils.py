@@ -169,7 +169,7 @@ MINUTES = {
     "print_minutes": Rule("会議要録の印刷", _READ_MINUTES),
     "export_minutes": Rule("会議要録のWord出力", _READ_MINUTES),
     # Its row is the item.
-    "read_speech": Rule("議題の発言・意見の閲覧", _READ_UNLESS_CLOSED),
+    "read_speech": Rule("議題の発言・意見の閲覧", _READ_UNLESS_CLOSED, only=READS),
     "save_minutes": Rule("会議要録の保存", keepers(DRAFT, CHECKING), only=EDITS),
     "edit_minutes": Rule("会議要録の見出しの編集", keepers(DRAFT, CHECKING), only=EDITS),
     "refresh_minutes": Rule("会議要録への最新の内容の反映", keepers(DRAFT, CHECKING, SETTLED), only=EDITS),

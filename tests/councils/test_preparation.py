@@ -237,7 +237,7 @@ def test_an_oral_report_lacks_no_paper(meeting, secretary, subject):
     assert "資料のない議題" not in visitor.open(reverse("home")).response.text
 
     url = reverse("edit_agenda_item", args=[item.pk])
-    visitor.client.post(url, {"title": "近況の報告", "lock": meeting.items.get().lock})
+    press(visitor, visitor.open(url), "保存", title="近況の報告")
     assert meeting.items.values_list("title", "is_oral").get() == ("近況の報告", True)
     press(visitor, visitor.open(url), "保存", is_oral=[])
     assert not meeting.items.get().is_oral

@@ -174,7 +174,8 @@ def test_a_convocation_is_approved_as_typed_and_a_second_one_names_the_first(des
     with rolled_back():
         meeting.place = "別の会議室"
         meeting.save_as(SYSTEM, action="edit_meeting")
-        assert post_previewed(secretary, url, form).status_code == 422
+        previewed = secretary.get(url).context["previewed"]
+        assert secretary.post(url, form | {"previewed": previewed}).status_code == 422
     assert post_previewed(secretary, url, form).status_code == 303
     with rolled_back():
         meeting.refresh_from_db()

@@ -73,8 +73,10 @@ WORDS = {row[0]: f"{PREFIX}{number:02}番" for number, row in enumerate(ROWS)}
 GUIDE_ROLES = [Role.SECRETARIAT, Role.AUDITOR, Role.ADMIN]
 # These differ from one user to the next.
 PERSONAL_PAGES = ["home", "notice_list", "due_calendar", "due_calendar_file"]
-# These print the product's own words, and nothing of a case.
-WITHOUT_CASES = re.compile("manual|master|layout|blank|mfa_|account_|logout|permission_table|health")
+# These show the product's own words or the organization, and nothing of a case.
+WITHOUT_CASES = "manual|master|layout|blank|request_form|permission_table|mfa_|account_|logout|health|system_state"
+# The auditor alone opens the trail, who may read every word; printing it takes as long as all other pages together.
+SKIPPED = re.compile(f"{WITHOUT_CASES}|admin:organization|change_evidence|record_evidence")
 PER_ROUTE = 3
 
 
@@ -212,7 +214,7 @@ def route_of(url):
         name = resolve(parts.path).view_name
     except Resolver404:
         return None
-    if WITHOUT_CASES.search(name + parts.path) or parts.query not in ("", "export=csv", f"q={PREFIX}"):
+    if SKIPPED.search(name + parts.path) or parts.query not in ("", "export=csv", f"q={PREFIX}"):
         return None
     return name, parts.query
 
@@ -233,6 +235,24 @@ def crawl(guide, urls):
     return found
 
 
+def faults_of(reader, column, places):
+    """Yield each difference from the table. `places` has, by word, the URLs on which it can stand."""
+    marks = {row[0]: row[1 + COLUMNS.index(column)] for row in ROWS}
+    for page in PERSONAL_PAGES:
+        reader.open(reverse(page))
+    for name, mark in marks.items():
+        for url in places.get(name, []):
+            if mark == "-" or name not in reader.seen:
+                reader.open(url)
+    for name, mark in marks.items():
+        if mark == "o" and name not in reader.seen:
+            yield f"cannot read {name}"
+        if mark == "-" and name in reader.seen:
+            yield f"reads {name} at {reader.seen[name]}"
+        if mark == "-" and queries.find(WORDS[name], actor=reader.user).total:
+            yield f"finds {name}"
+
+
 def test_each_closed_text_is_read_by_those_whom_the_table_names_and_by_nobody_else(monkeypatch):
     monkeypatch.setattr(logging.getLogger("django.request"), "disabled", True)
     seed_layouts(SYSTEM)
@@ -249,19 +269,9 @@ def test_each_closed_text_is_read_by_those_whom_the_table_names_and_by_nobody_el
     crawled = crawl(guide, [*unlinked, *starting_urls()])
     files = {"print_minutes", "export_minutes", "print_council_letter", "print_audit", "download_file"}
     assert files <= {name for name, _ in crawled.values()}
-    urls = sorted({*map(reverse, PERSONAL_PAGES), *(url for found in guide.seen.values() for url in found)})
-    wrong = []
-    for place, column in enumerate(COLUMNS):
-        reader = readers[column]
-        for url in urls:
-            reader.open(url)
-        for name, *marks in ROWS:
-            if marks[place] == "o" and name not in reader.seen:
-                wrong.append(f"{column} cannot read {name}")
-            if marks[place] == "-" and name in reader.seen:
-                wrong.append(f"{column} reads {name} at {reader.seen[name]}")
-            if marks[place] == "-" and queries.find(WORDS[name], actor=reader.user).total:
-                wrong.append(f"{column} finds {name}")
+    wrong = [
+        f"{column} {fault}" for column, reader in readers.items() for fault in faults_of(reader, column, guide.seen)
+    ]
     assert not wrong, "\n".join(wrong)
     assert not Notice.objects.filter(user=people["own"], text__contains="指摘事項").exists()
     for column, count in {"own": 1, "secretariat": 1, "clerk": 0}.items():

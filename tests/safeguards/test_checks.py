@@ -113,11 +113,12 @@ def test_a_review_opens_filled_in_and_its_anomaly_starts_one_incident(ward):
     sent = {name: value for name, value in client.get(url).context["form"].initial.items() if value}
     sent |= {"method": "突合", "token": uuid.uuid4()}
     for wrong in ({"anomalies": "異常なし"}, {"anomalies": "深夜の照会"}, {"last_day": "12/20"}, {"first_day": "11/5"}):
-        assert client.post(url, sent | wrong).status_code == 422, wrong
+        answer = {"has_anomalies": str("anomalies" in wrong)}
+        assert client.post(url, sent | answer | wrong).status_code == 422, wrong
     found = {"anomalies": "深夜の照会", "action_taken": "調査中"}
     for answer in ({}, {"has_anomalies": "True"}, {"has_anomalies": "False"} | found):
         assert client.post(url, sent | answer).status_code == 422, answer
-    review = page_after(client, url, sent | {"anomalies": "深夜の照会", "action_taken": "調査中"}).context["review"]
+    review = page_after(client, url, sent | found | {"has_anomalies": "True"}).context["review"]
     assert periods(ward)[0] == ("10月分", "done")
     assert "深夜の照会" in client.get(reverse("report_log_incident", args=[review.pk])).text
     like = reported()

@@ -47,6 +47,7 @@ OFFICE_HEAD_READS = frozenset(
         "annual_report", "annual_report_trends", "annual_report_pictures", "print_annual_report",
         "export_annual_report", "carried_over_list", "view_carriedoveryear", "matter_list", "view_commissionmatter",
         "view_auditpaper", "print_audit_paper", "view_councilletter", "print_council_letter", "export_council_letter",
+        "read_speech", "view_followup",
     }
 )  # fmt: skip
 

@@ -54,7 +54,7 @@ def test_settling_asks_whether_the_speech_of_a_silent_closed_item_stands_elsewhe
     settle = reverse("settle_minutes", args=[minutes.pk])
     editor = client.get(minutes.get_absolute_url())
     assert QUESTION in editor.text
-    typed = {field.name: field.value() or "" for field in editor.context["form"]}
+    typed = {field.name: field.value() for field in editor.context["form"] if field.value()}
     assert client.post(reverse("save_minutes", args=[minutes.pk]), typed | {"then": "settle"})["Location"] == settle
 
     assert QUESTION in client.get(settle).text

@@ -180,7 +180,7 @@ def test_a_prepared_meeting_is_a_wait_until_its_agenda_changes(secretary, staff,
     item = asked(coming)
     add_paper(item, title="見本", text="１ 概要", is_ready=True, actor=SYSTEM)
     distribute(
-        convene_meeting(coming, particulars=Particulars(sent_on=timezone.localdate()), actor=SYSTEM),
+        convene_meeting(coming, particulars=Particulars(sent_on=timezone.localdate(), way="letter"), actor=SYSTEM),
         pdf(),
         actor=SYSTEM,
     )
@@ -197,7 +197,7 @@ def test_a_prepared_meeting_is_a_wait_until_its_agenda_changes(secretary, staff,
 @pytest.mark.both_engines
 def test_the_page_says_what_of_the_agenda_differs_from_the_notice_that_was_sent(secretary, coming):
     first, second = (put_on_agenda(coming, proposal_in("accepted"), kind="report", actor=SYSTEM) for _ in range(2))
-    convene_meeting(coming, particulars=Particulars(sent_on=timezone.localdate()), actor=SYSTEM)
+    convene_meeting(coming, particulars=Particulars(sent_on=timezone.localdate(), way="letter"), actor=SYSTEM)
 
     def after(row, **values):
         row.store_as(SYSTEM, action="edit_agenda_item", **values)

@@ -46,25 +46,25 @@ pytestmark = pytest.mark.django_db
 # `own` is a clerk of the 課 that presents, drafts, reports and is audited; `asked` of one that owes the council an
 # answer and carries the audit out. "o": reads it somewhere; "-": nowhere; ".": is not tested.
 TABLE = """
-                   own asked clerk head it admin secretariat office auditor resident
-open_speech         o    o     o    o   o    o        o        o       o       o
-closed_speech       o    -     -    -   -    -        o        o       o       -
-closed_report       o    -     -    -   -    -        o        o       o       -
-closed_opinion      o    -     -    -   -    -        o        o       o       -
-closed_dissent      o    -     -    -   -    -        o        o       o       -
-closed_passage      o    -     -    -   -    -        o        o       o       -
-closed_request      o    o     -    -   -    -        o        o       o       -
-closed_meeting      -    -     -    -   -    -        o        o       o       -
-unsettled_speech    -    -     -    -   -    -        o        o       o       -
-audit_evidence      -    o     -    -   -    -        -        o       o       -
-audit_file          -    o     -    -   -    -        -        o       o       -
-audit_remarks       -    o     -    -   -    -        -        o       o       -
-audit_finding       -    o     -    -   -    -        -        o       o       -
-draft_record        o    -     -    -   -    -        -        o       o       -
-draft_activity      o    -     -    -   -    -        -        o       o       -
-incident            o    -     -    -   -    -        -        o       o       -
-request             -    -     -    -   -    -        -        .       .       -
-complaint           -    -     -    -   -    -        -        .       .       -
+                   own asked clerk head it admin secretariat office auditor resident office_head
+open_speech         o    o     o    o   o    o        o        o       o       o         o
+closed_speech       o    -     -    -   -    -        o        o       o       -         o
+closed_report       o    -     -    -   -    -        o        o       o       -         o
+closed_opinion      o    -     -    -   -    -        o        o       o       -         o
+closed_dissent      o    -     -    -   -    -        o        o       o       -         o
+closed_passage      o    -     -    -   -    -        o        o       o       -         o
+closed_request      o    o     -    -   -    -        o        o       o       -         .
+closed_meeting      -    -     -    -   -    -        o        o       o       -         o
+unsettled_speech    -    -     -    -   -    -        o        o       o       -         -
+audit_evidence      -    o     -    -   -    -        -        o       o       -         -
+audit_file          -    o     -    -   -    -        -        o       o       -         -
+audit_remarks       -    o     -    -   -    -        -        o       o       -         -
+audit_finding       -    o     -    -   -    -        -        o       o       -         -
+draft_record        o    -     -    -   -    -        -        o       o       -         -
+draft_activity      o    -     -    -   -    -        -        o       o       -         -
+incident            o    -     -    -   -    -        -        o       o       -         o
+request             -    -     -    -   -    -        -        o       .       -         o
+complaint           -    -     -    -   -    -        -        o       .       -         o
 """
 COLUMNS, *ROWS = (line.split() for line in TABLE.strip().splitlines())
 PREFIX = "合言葉"
@@ -75,8 +75,8 @@ GUIDE_ROLES = [Role.SECRETARIAT, Role.AUDITOR, Role.ADMIN]
 PERSONAL_PAGES = ["home", "notice_list", "due_calendar", "due_calendar_file"]
 # These show the product's own words or the organization, and nothing of a case.
 WITHOUT_CASES = "manual|master|layout|blank|request_form|permission_table|mfa_|account_|logout|health|system_state"
-# The auditor alone opens the trail, who may read every word; printing it takes as long as all other pages together.
-SKIPPED = re.compile(f"{WITHOUT_CASES}|admin:organization|change_evidence|record_evidence")
+# The auditor alone opens the trail, who may read every word; reading it takes as long as all other pages together.
+SKIPPED = re.compile(f"{WITHOUT_CASES}|admin:organization|change_evidence|record_evidence|recorded_changes")
 PER_ROUTE = 3
 
 
@@ -256,8 +256,9 @@ def faults_of(reader, column, places):
 def test_each_closed_text_is_read_by_those_whom_the_table_names_and_by_nobody_else(monkeypatch):
     monkeypatch.setattr(logging.getLogger("django.request"), "disabled", True)
     seed_layouts(SYSTEM)
-    own, asked, other = map(records.section, ["収納課", "住宅課", "別の課"])
-    people = {name: person(Role(name), other) for name in COLUMNS if name in Role.values}
+    own, asked, other, office = map(records.section, ["収納課", "住宅課", "別の課", "情報公開課"])
+    people = {name: person(Role(name), other) for name in COLUMNS if name in Role.values and name != "office"}
+    people |= {"office": person(Role.OFFICE, office), "office_head": person(Role.HEAD, office)}
     people |= {"own": person(Role.CLERK, own), "asked": person(Role.CLERK, asked), "resident": None}
     unlinked = plant_in_councils(own, asked)
     plant_in_audits(own, asked, people["auditor"])
@@ -265,7 +266,7 @@ def test_each_closed_text_is_read_by_those_whom_the_table_names_and_by_nobody_el
     end_transaction()
     readers = {name: Reader(people[name]) for name in COLUMNS}
 
-    guide = Reader(with_every_role(other))
+    guide = Reader(with_every_role(office))
     crawled = crawl(guide, [*unlinked, *starting_urls()])
     files = {"print_minutes", "export_minutes", "print_council_letter", "print_audit", "download_file"}
     assert files <= {name for name, _ in crawled.values()}

@@ -49,11 +49,12 @@ def test_a_clock_that_is_set_back_an_hour_and_put_right_again_signs_nobody_out(c
 
 def test_what_was_sent_too_late_is_there_after_signing_in_again(away, sign_in, client):
     page = reverse("create_partner")
-    answer = client.post(page, TYPED)
+    tokens = client.tokens_for(page)
+    answer = client.post(page, TYPED | tokens)
     assert "入力した内容は残してあります" in client.get(answer.headers["Location"]).text
     assert sign_in(away, next=page).headers["Location"] == reverse("continue_form")
     kept = client.get(reverse("continue_form"))
-    assert kept.context["kept"].fields == [("name", TYPED["name"]), ("kind", "a"), ("kind", "b")]
+    assert kept.context["kept"].fields == [("name", TYPED["name"]), ("kind", "a"), ("kind", "b"), *tokens.items()]
     assert f'action="{page}"' in kept.text
     assert "練馬&lt;株式会社&gt;" in kept.text
 

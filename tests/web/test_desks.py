@@ -14,7 +14,6 @@ OWN_RESPONSES = {
     **dict.fromkeys(("EditLetterView", "CompleteStatementView", "IssueStatementView"), "decorated likewise"),
     **dict.fromkeys(("PublishIncidentView", "WordedStatementView"), "leads first to the wording, as the steps do"),
     "SettleIncidentView": NO_STEP,
-    "CloseIncidentView": "a released POST without fields is refused with a message",
     **dict.fromkeys(
         ("RepeatRequestView", "IdentifyPersonView", "LookAtRequesterView", "FindRequestsView", "RecordApprovalView"),
         NO_STEP,

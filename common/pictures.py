@@ -8,7 +8,6 @@ from django.utils.text import Truncator
 
 from common import charts
 from common.exporting import Column
-from common.released import figure_as_released
 from common.tables.figures import FigureText
 
 UNKNOWN = "不明"
@@ -85,8 +84,13 @@ class Row(NamedTuple):
     number: int | None
 
 
+def exported_label(label: str) -> str:
+    """Return the name of a figure or a chart of the annual report in files, which call an incident 事務処理ミス."""
+    return label.replace("事故", "事務処理ミス")  # released
+
+
 COLUMNS = [
-    Column("図", lambda row: figure_as_released(row.picture.heading)),
+    Column("図", lambda row: exported_label(row.picture.heading)),
     Column("時点・対象", lambda row: row.picture.what),
     Column("区分", lambda row: row.label),
     Column("数えるもの", lambda row: row.column),

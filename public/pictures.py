@@ -9,8 +9,7 @@ from django.http import HttpRequest, HttpResponse
 from django.urls import reverse
 
 from common import fiscal_year
-from common.pictures import COLUMNS, Cell, Line, Picture, rows
-from common.released import figure_as_released
+from common.pictures import COLUMNS, Cell, Line, Picture, exported_label, rows
 from common.tables.writing import csv_bytes
 from common.wareki import format_date
 from incidents.duties.holders import organ_key
@@ -138,7 +137,7 @@ def report_json(request: HttpRequest, year: int) -> HttpResponse:
         "pictures": [
             {
                 "code": picture.code,
-                "label": figure_as_released(picture.heading),
+                "label": exported_label(picture.heading),
                 "about": picture.what,
                 "columns": list(picture.columns),
                 "rows": [

@@ -3,7 +3,7 @@
 from collections.abc import Callable, Iterator, Mapping
 from typing import Any, NamedTuple
 
-from common.released import figure_as_released
+from common.pictures import exported_label
 from common.tables.figures import FigureText
 from reports.models import CARRIED_FIGURES
 from reports.provenance import detail_mark, mark_in, marked
@@ -58,7 +58,7 @@ def figure_rows(told: Mapping[str, Any], appeals: int | None) -> Iterator[Figure
     totals.append((CARRIED_FIGURES["appeals"], "appeals", "件", appeals))
     carried = told.get("carried_over", {})
     codes = [code for code in ("reviews", "incidents") if code in carried]
-    totals += [(figure_as_released(CARRIED_FIGURES[code]), code, "件", carried[code]) for code in codes]
+    totals += [(exported_label(CARRIED_FIGURES[code]), code, "件", carried[code]) for code in codes]
     for name, code, unit, total in totals:
         yield Figure("", mark_in(told, code), name, unit, UNKNOWN if total is None else str(total))
     for table in told["reviews"] or ():

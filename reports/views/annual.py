@@ -14,7 +14,7 @@ from django.views.decorators.http import require_GET
 
 from common import charts, exporting, fiscal_year
 from common.exporting import Column, Export
-from common.released import figure_as_released
+from common.pictures import exported_label
 from common.repeated_reads import shares_reads
 from common.tables.figures import FigureText
 from common.views import go_to
@@ -259,7 +259,7 @@ def _trends_export(found: list[trends.Line], years: list[int]) -> Export:
         cells = [trends.marked_figures(found, place, mark) for place in range(len(years))]
         if any(cells):
             rows.append([f"{mark}の項目", "", *cells])
-    rows = [list(map(figure_as_released, row)) for row in rows]
+    rows = [list(map(exported_label, row)) for row in rows]
     rows = [[label, unit, *map(FigureText, figures)] for label, unit, *figures in rows]
     columns = ["項目", "単位", *map(fiscal_year.label, years)]
     return Export("運用状況の推移", columns, rows, fiscal_year.last_day(years[-1]))

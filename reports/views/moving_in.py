@@ -7,7 +7,7 @@ from django.urls import reverse
 
 from common import fiscal_year
 from common.paging import ListPage
-from common.released import figure_as_released
+from common.pictures import exported_label
 from common.year_input import requested_year
 from exchange import registers
 from exchange.services import may_import
@@ -42,7 +42,7 @@ class CarriedOverListView(ListView):
         return [
             Column("年度", lambda row: fiscal_year.label(row.fiscal_year), "nowrap", link=link, order=F("fiscal_year")),
             *(
-                Column(label, code, NUMBER, export_label=figure_as_released(label))
+                Column(label, code, NUMBER, export_label=exported_label(label))
                 for code, label in CARRIED_FIGURES.items()
                 if modules.is_on(section_of(code))
             ),

@@ -150,7 +150,7 @@ class RequestSteps(Sending, Course):
         """After a first extension of fewer days than are allowed."""
         if case.extended_on is None:
             first = {"extended_on": case.received_on, "extension_reason": "確認のため", "extension_days": 14}
-            case = extending.extend_request(case, lock=case.lock, **first, **self.by)
+            case = extending.extend_request(case, lock=case.lock, sends_later=False, **first, **self.by)
         given = {"days": 8, "reason": "追加の文書のため", "sends_later": True, "lock": case.lock}
         extending.extend_again(case, extended_on=self.day, **given, **self.by)
 

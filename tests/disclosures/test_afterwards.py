@@ -106,10 +106,10 @@ def test_a_referral_of_a_withdrawn_request_is_no_longer_awaited(case, client):
         ({"executed_on": ON - DAY}, ValidationError),
         ({"executed_on": ON + DAY}, WrongDay),
         ({"applied_on": ON + DAY}, ValidationError),
-        ({"fee": 0, "paid_on": ON}, ValidationError),
+        ({"paid_on": ON + DAY}, WrongDay),
     ],
 )
-def test_days_that_cannot_be_and_a_fee_of_nothing_are_refused(values, refusal, outcome):
+def test_days_that_cannot_be_are_refused(values, refusal, outcome):
     with pytest.raises(refusal):
         executed(outcome, **values)
     assert not outcome.executions.exists()

@@ -24,6 +24,7 @@ from disclosures.letters.sources import changes_of
 from disclosures.models import EventKind, FeeSchedule, LetterKind, OutcomeKind, Ruling
 from dispatches.models import LAPSED, Mode
 from dispatches.services import afterwards, approvals
+from dispatches.services.issues import Particulars
 from history.errors import DomainError
 from history.writing import SYSTEM
 from home.inbox import inbox_of
@@ -149,7 +150,7 @@ def test_a_partly_allowed_appeal_recites_its_hearing_and_has_two_joint_approvals
     def send(*kinds):
         for kind in kinds:
             letter = letter_of(w, kind)
-            letters.issue_letter(letter, lock=letter.lock, **BY)
+            letters.issue_letter(letter, lock=letter.lock, particulars=Particulars(sent_on=TODAY), **BY)
 
     # test_desk_costs.py writes and sends each of these papers at the desk.
     post(desk(w), {"answer": "第三者の情報である。"}, number="第1号", **SUBMIT)

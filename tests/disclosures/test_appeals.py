@@ -105,7 +105,7 @@ def test_a_late_appeal_is_received_and_flagged(case, office, day):
     outcome, last = notified(case, day), term_end(day, 3)
     assert lateness(filed(outcome, last)) == ""
     url = reverse("file_appeal", args=[case.pk, outcome.pk])
-    assert "3か月" in landing(office, url, {"filed_on": last + DAY})
+    assert "3か月" in landing(office, url, {"who": "requester", "filed_on": last + DAY})
     assert "3か月" in tab(office, case, "course")
     late = appeals.file_appeal(outcome, filed_on=date(2025, 9, 1), claim="", on=date(2025, 9, 1), actor=SYSTEM)
     assert "1年" in lateness(late)
@@ -116,7 +116,7 @@ def test_a_new_municipality_names_its_review_board_at_its_first_appeal(case, cli
     client.force_login(user := person(Role.ADMIN))
     assign(user, user.assignments.get().department, Role.OFFICE, actor=SYSTEM)
     url = reverse("file_appeal", args=[case.pk, notified(case, ON).pk])
-    assert client.post(url, {"filed_on": ON, "review_board": "行政不服審査会"}).status_code == 303
+    assert client.post(url, {"who": "requester", "filed_on": ON, "review_board": "行政不服審査会"}).status_code == 303
     assert Ward.objects.get().review_board == "行政不服審査会"
     assert "諮問する審査会の名称" not in client.get(url).text
 
@@ -168,9 +168,10 @@ def test_a_ruling_says_why_it_departs_from_the_report_and_is_sealed(case, office
 def test_the_report_is_kept_encrypted_and_each_reading_is_noted(case, office):
     appeal = appeals.consult_appeal(refusal_appealed(case), consulted_on=ON, number="1", **BY)
     url, pdf = reverse("report_appeal", args=[case.pk, appeal.pk]), blank_pdf()
+    report = {"reported_on": ON, "conclusion": "rejected"}
     for content, status in ((b"text", 422), (pdf, 303)):
-        assert office.post(url, {"reported_on": ON, "pdf": SimpleUploadedFile("a.pdf", content)}).status_code == status
-    assert office.post(url, {"reported_on": ON, "number": "答申第1号"}).status_code == 303
+        assert office.post(url, report | {"pdf": SimpleUploadedFile("a.pdf", content)}).status_code == status
+    assert office.post(url, report | {"number": "答申第1号"}).status_code == 303
     assert b"%PDF" not in raw_content(case.appeals.get().report_file)
     download = reverse("appeal_report_pdf", args=[case.pk, appeal.pk])
     assert download in tab(office, case, "course")

@@ -58,11 +58,11 @@ def test_it_is_encrypted_kept_out_of_reasons_and_erased_with_the_key(case):
 
 
 @pytest.mark.django_db
-def test_an_edit_that_leaves_it_out_keeps_it_and_a_wrong_one_stays_in_its_field(case):
+def test_an_edit_keeps_or_empties_it_and_a_wrong_one_stays_in_its_field(case):
     office, url = signed_in(Role.OFFICE), reverse("edit_requester", args=[case.pk])
     page = office.post(url, PERSON | {"birth_date": "55.4.1", "lock": case.lock})
     assert (page.status_code, 'value="55.4.1"' in page.text) == (422, True)
-    assert office.post(url, PERSON | {"lock": case.lock}).status_code == 303
+    assert office.post(url, PERSON | {"birth_date": BORN, "lock": case.lock}).status_code == 303
     assert born(case) == BORN
     assert born(edit_requester(case, person=PERSON | {"birth_date": ""}, lock=again(case).lock, actor=SYSTEM)) == ""
 

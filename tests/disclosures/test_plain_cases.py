@@ -231,7 +231,7 @@ def test_a_document_that_is_found_after_a_quashed_absence_is_decided_and_handed_
     answered(referral, Found("相談メモ", 6, [name_withheld()]), on=TODAY, actor=w.holder)
     with refused(DomainError, match="対象文書の登録"):
         reversals.remove_appeal(appeal, reason="誤りのため", actor=SYSTEM)
-    assert press(w, desk(w, case), "決定の内容を保存", kind="partial").status == 200
+    assert press(w, desk(w, case), "決定の内容を保存", kind="partial", checked_titles=True).status == 200
     case = again(case)
     document = case.documents.get()
     assert [part.text for part in basis_of(document).parts] == ["相談に同席した人の氏名"]

@@ -83,9 +83,9 @@ def test_before_the_decision_the_steps_lead_in_turn_and_the_later_ones_say_nothi
     assert next_step(received(values={"intake": Intake.POST})) == "本人確認"
     case = received()
     assert next_step(case) == "所管課への照会"
-    row = ask_request_correction(case, text="年度", asked_on=ON, due_on=ON + 14 * DAY, sends_later=False, **BY)
+    row = ask_request_correction(case, text="年度", asked_on=ON, due_on=ON + 14 * DAY, sends_later=True, **BY)
     assert (next_step(case), note(case, "決定")) == ("補正の求め", "")
-    assert send(case, ON + DAY).paper_day == ON
+    assert send(case, ON).paper_day == ON
     assert next_step(case) == "補正"
     settle_request_correction(row, corrected_on=ON, wording="", **BY)
     (referral,) = asked(case)
@@ -96,7 +96,7 @@ def test_before_the_decision_the_steps_lead_in_turn_and_the_later_ones_say_nothi
         extension_reason="大量のため",
         lock=again(case).lock,
         extension_days=30,
-        sends_later=False,
+        sends_later=True,
         **BY,
     )
     assert (next_step(case), send(case).kind) == ("期限の延長の通知", LetterKind.EXTENSION)
@@ -149,7 +149,7 @@ def test_the_dashboard_names_the_holder_whose_letter_is_next():
         extension_reason="大量のため",
         lock=again(case).lock,
         extension_days=30,
-        sends_later=False,
+        sends_later=True,
         **BY,
     )
     for title in ("期限の延長の通知（練馬区長）", "期限の延長の通知（練馬区教育委員会）"):

@@ -110,7 +110,7 @@ def apply(w):
 
 
 def pay(w):
-    return payments.record_payment(w.outcome, amount=140, paid_on=DAY, seen=0, on=DAY, actor=w.office)
+    return steps.paid(w.outcome, 140, DAY, actor=w.office)
 
 
 @start(notified)

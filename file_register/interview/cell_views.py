@@ -7,7 +7,6 @@ from django.forms import BaseForm, HiddenInput, IntegerField
 from django.http import Http404
 
 from common.forms import WardModelForm
-from common.text import row_number
 from file_register.forms import PersonalFileForm
 from file_register.impact import of_file
 from file_register.interview import cell_forms, cells, services
@@ -74,16 +73,14 @@ class EditCellView(VersionView):
 
 
 class ReplyView(views.ReplyView):
-    """To the comment `?comment=`."""
-
     object: Version
     kind = ACTIVITY
     service = reply_to_comment
 
     def get_object(self) -> Version:
         version: Version = self.find(self.kind.model.objects.all())
-        comment = find_comment(version, row_number(self.request.GET.get("comment", "")))
-        if comment is None or comment.cell != self.kwargs["cell"]:
+        comment = find_comment(version, self.kwargs["comment"])
+        if comment is None:
             raise Http404
         self.comment = comment
         return version

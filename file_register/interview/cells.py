@@ -92,7 +92,7 @@ def placed_comments(version: Version, *, with_fresh: bool = False) -> list[Place
                 comment.cell,
                 where=version.name,
                 edit_url=question_url(version, comment.cell),
-                reply_url=f"{url_for('reply_on', version, comment.cell)}?comment={comment.pk}",
+                reply_url=url_for("reply_on", version, str(comment.pk)),
                 is_mended=question is None or forms.text_of(version, question) != comment.wording,
             )
         )

@@ -43,5 +43,5 @@ def reply_to_comment(version: Version, *, comment: int, reply: str, actor: User)
     return cast(CellComment, told)
 
 
-def find_comment(version: Version, pk: int | None) -> CellComment | None:
+def find_comment(version: Version, pk: int) -> CellComment | None:
     return version.comments.filter(pk=pk, state__in=[CommentState.OPEN, CommentState.DONE]).first()

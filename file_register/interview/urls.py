@@ -20,7 +20,7 @@ def _pages(kind: Kind, prefix: str, create: type[views.QuestionsView]) -> list[U
         path(f"{version}/review/", review.review_filing, {"kind": kind}, name=f"review_{code}"),
         path(f"{version}/discard/", unsaved.discard_buffer, {"kind": kind}, name=f"discard_buffer_of_{code}"),
         path(f"{version}/cells/<slug:cell>/", cell_views.EditCellView.as_view(kind=kind), name=f"edit_cell_of_{code}"),
-        path(f"{version}/cells/<slug:cell>/reply/", cell_views.ReplyView.as_view(kind=kind), name=f"reply_on_{code}"),
+        path(f"{version}/comments/<int:comment>/", cell_views.ReplyView.as_view(kind=kind), name=f"reply_on_{code}"),
         path(f"{version}/revise/", cell_views.ChangeView.as_view(kind=kind), name=f"revise_{code}"),
     )
 

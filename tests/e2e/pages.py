@@ -380,7 +380,7 @@ def commented(submitted, code):
     return [
         Page(f"submit_{code}", "shuno-tanto", [submitted.pk]),
         Page(f"edit_cell_of_{code}", "shuno-tanto", [submitted.pk, "items"]),
-        Page(f"reply_on_{code}", "shuno-tanto", [submitted.pk, "items"]),
+        Page(f"reply_on_{code}", "shuno-tanto", [submitted.pk, submitted.comments.get(cell="items").pk]),
     ]
 
 

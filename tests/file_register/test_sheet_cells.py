@@ -182,7 +182,7 @@ def test_a_comment_holds_the_filing_back_until_it_is_answered(clerk, office, dep
     assert clerk.get(url_for("resume", draft))["Location"].endswith("#cell-purpose")
     page = send(clerk, clerk.get(url_for("edit_cell_of", draft, "purpose")))
     (placed,) = placed_comments(draft)
-    assert clerk.post(url_for("reply_on", draft, "purpose"), {"reply": "十分です。"}).status_code == 404
+    assert clerk.post(url_for("reply_on", draft, str(10**30)), {"reply": "十分です。"}).status_code == 404
     assert clerk.post(placed.reply_url, {"reply": " "}).status_code == 422
     assert main_button(page) == "コメントに対応（残り1件）"
     clerk.post(placed.reply_url, {"reply": "十分です。"})

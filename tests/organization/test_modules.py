@@ -250,4 +250,5 @@ def test_a_form_asks_for_no_entry_of_a_register_that_is_off_unless_it_holds_one(
     before = asked(client.get(reverse(page)))
     switch_off(code)
     assert before - asked(client.get(reverse(page))) == names
-    assert asked(client.post(reverse(page), dict.fromkeys(names, "見本"))) >= names
+    held = set() if page == "create_personal_file" else names  # an interview takes only what its page asks
+    assert asked(client.post(reverse(page), dict.fromkeys(names, "見本"))) & names == held

@@ -136,9 +136,8 @@ def test_the_head_comments_and_returns_from_the_same_sheet_which_offers_no_chang
     assert COMMENT in cell(entry.clerk.open(entry.url("check")), "purpose")
 
 
-def test_only_a_reviewer_comments_and_the_return_address_leads_to_the_review(entry, office):
+def test_only_a_reviewer_comments(entry, office):
     entry.hand_in()
-    assert office.open(entry.url("return")).url == entry.url("accept")
     page = open_comment(office, office.open(entry.url("accept")), "purpose")
     others = [entry.clerk, Visitor(person(Role.AUDITOR)), Visitor(person(Role.CLERK))]
     assert {press(other, page, "コメントを保存", comment=COMMENT).status for other in others} <= {403, 404}

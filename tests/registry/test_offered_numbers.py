@@ -6,6 +6,7 @@ from threading import Event
 import pytest
 from django.core.exceptions import ValidationError
 from django.db import connection, connections, transaction
+from django.utils import timezone
 
 from councils.members.services.members import begin_term
 from councils.models import Term
@@ -69,7 +70,8 @@ def test_the_only_officer_is_offered_the_next_too():
     officer, page, first = open_form("submit_activity", activity_draft)
     number_activity(first, number=OFFERED, actor=SYSTEM)
     (button,) = page.primary()
-    assert_offers_the_next(officer.fill_and_press(page, button))
+    paper = {"paper_approved_on": str(timezone.localdate()), "paper_approver": "総務課長"}
+    assert_offers_the_next(officer.press(page, button, paper))
 
 
 @pytest.mark.django_db(transaction=True)

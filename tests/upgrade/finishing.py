@@ -290,9 +290,10 @@ WORDS = {
     "contract_with_linkage": printed_sheets,
     "paused_interview": answers,
 }
-# Nobody has approved these, so the upgrade rewords them: what was entered stays, and what was inferred goes.
+# By version and case. Nobody has approved these, so the upgrade rewords them: what was entered stays, and what that
+# release inferred goes.
 REDRAFTED = {
-    "drafted_release": (
+    ("0.8.0", "drafted_release"): (
         ("別の方の封筒に入れて", "160名分", "照合漏れ", "残りは1月23日に訪問して回収"),
         ("回収しました", "電話で連絡しました", "速報を提出しました", "検討中"),
     )
@@ -552,12 +553,12 @@ def do_queued_job(key):
 QUEUED = {"queued_mail": send_queued_mail, "queued_job": do_queued_job}
 
 
-def compare_words(name, recorded):
+def compare_words(name, recorded, version):
     """Raises Stranded unless the case reads as the release recorded it."""
     model = (ENDS | WAITING)[name][0]
     found = WORDS[name](apps.get_model(model).objects.get(pk=recorded["keys"][name]))
-    if name in REDRAFTED:
-        entered, inferred = REDRAFTED[name]
+    if (version, name) in REDRAFTED:
+        entered, inferred = REDRAFTED[version, name]
         assert all(words in str(recorded["words"][name]) for words in (*entered, *inferred))
         if [words for words in (*entered, *inferred) if words in str(found)] != list(entered):
             raise Stranded(f"{found} should have {entered} and none of {inferred}")
@@ -593,7 +594,7 @@ def stranded(recorded, version):
         for name, key in recorded["keys"].items():
             try:
                 if name in WORDS:
-                    compare_words(name, recorded)
+                    compare_words(name, recorded, version)
                 if name in QUEUED:
                     QUEUED[name](key)
                 elif name in WAITING:
@@ -603,7 +604,7 @@ def stranded(recorded, version):
                     if WORDS.get(name) is approved_paper:
                         compare_issued_paper(name, recorded)
                     elif name == "drafted_change_within_period":
-                        compare_words(name, recorded)
+                        compare_words(name, recorded, version)
             except Stranded as pages:
                 found[name] = str(pages)
     return found

@@ -37,7 +37,7 @@ _DECLARED = {
     ActionKind.OTHER: """
         abolish_activity abolish_personal_file add_supervision answer_check answer_ending answer_inquiry answer_survey
         ask_again ask_inquiry attach_activity_scan attach_clauses attach_file_scan attach_policies
-        attach_supervision_file autosave_paper autosave_record call_off_end call_off_late call_off_start
+        attach_supervision_file autosave_paper call_off_end call_off_late call_off_start
         cancel_paper_request close_inquiry close_survey comment_on_proposal complete_activity_transfer complete_record
         confirm_data_categories confirm_provision correct_activity correct_activity_abolition correct_activity_day
         correct_collecting_forms correct_entry_days correct_file_abolition correct_file_count correct_file_day

@@ -64,7 +64,8 @@ def test_while_the_bucket_answers_503_the_worker_starts_mails_and_verifies(setti
         with buckets.unavailable():
             worker()
         assert sorted(letter.to[0] for letter in mail.outbox) == sorted(user.email for user in people)
-        assert (TrailCheck.objects.get().fault_count, failing()) == (0, ["一時ファイルの削除"])
+        assert TrailCheck.objects.get().fault_count == 0
+        assert failing() == ["一時ファイルの削除", "保存に失敗したファイルの削除"]
         due_now()
         DBTaskResult.objects.filter(task_path=run_nightly.module_path).delete()
         monkeypatch.setattr(housekeeping, "_more", [])  # so it is the queue that tries again, and not the start

@@ -120,7 +120,7 @@ def test_a_contract_is_offered_fills_in_contractor_and_activity_and_shows_the_in
     assert [offered in one.get(reverse("report_incident")).text for one in (clerk, stranger)] == [True, False]
     url = reverse("report_incident")
     assert (
-        "発生元を変更してください"
+        "「発生元」で選択した内容には使わない欄です"
         in clerk.post(url, boxes(clerk, url) | {"outsourcing": offered, "actor": "ward"}).text
     )
     _, incident = report(clerk, contract.owner, outsourcing=offered, actor="contractor")

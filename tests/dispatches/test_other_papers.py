@@ -39,7 +39,6 @@ from tests.councils.factories import TermFactory, meeting_of
 from tests.councils.sittings import post_previewed, sitting, told
 from tests.disclosures.factories import received
 from tests.dispatches.desk import TODAY, approved, browser, choose, dispatch_of, groups, office, submitted
-from tests.ending import end_transaction
 from tests.home.dashboards import tasks
 from tests.incidents.pages import boxes
 from tests.incidents.test_statements import KNOWN, complete, drafted, issued
@@ -175,9 +174,9 @@ def test_a_convocation_is_approved_as_typed_and_a_second_one_names_the_first(des
     with rolled_back():
         meeting.place = "別の会議室"
         meeting.save_as(SYSTEM, action="edit_meeting")
-        end_transaction()
         previewed = secretary.get(url).context["previewed"]
-        assert secretary.post(url, form | {"previewed": previewed}).status_code == 422
+        assert secretary.post(url, form | {"previewed": previewed}).status_code == 409  # the approval has just lapsed
+        assert Dispatch.objects.get(pk=dispatch.pk).status == "draft"
     assert post_previewed(secretary, url, form).status_code == 303
     with rolled_back():
         meeting.refresh_from_db()

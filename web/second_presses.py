@@ -8,6 +8,7 @@ one is refused here.
 import json
 import logging
 import os
+from base64 import urlsafe_b64encode
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import ExitStack, contextmanager, suppress
 from hashlib import file_digest
@@ -15,6 +16,7 @@ from pathlib import Path
 from typing import Any
 from urllib.parse import urljoin
 
+from cryptography.fernet import Fernet
 from django.conf import settings
 from django.contrib import messages
 from django.core.cache import cache
@@ -43,8 +45,11 @@ class Sending:
     """One press of a button. As a wrapper of the connection, it notices whether the view writes."""
 
     def __init__(self, request: HttpRequest) -> None:
-        self.digest = _digest(request)
-        self.key = f"sending:{self.digest}"
+        sent = _sent_values(request)
+        self.digest = salted_hmac(__name__, sent, algorithm="sha256").hexdigest()
+        self.key = f"press:{self.digest}"
+        # The URL may hold a searched name, which must not outlast its erasure. Only the same press has this key.
+        self.cipher = Fernet(urlsafe_b64encode(salted_hmac(f"{__name__}.url", sent, algorithm="sha256").digest()))
         self.has_written = False
 
     def __call__(
@@ -77,15 +82,15 @@ class SecondPressMiddleware(Middleware):
         sending = Sending(request)
         until_answered = vars(request)["until_answered"]
         until_answered.enter_context(_one_at_a_time(sending.digest))
-        if url := cache.get(sending.key):
+        if encrypted_url := cache.get(sending.key):
             messages.info(request, ALREADY_TAKEN)
-            return go_to(request, url)
+            return go_to(request, sending.cipher.decrypt(encrypted_url).decode())
         until_answered.enter_context(connection.execute_wrapper(sending))
         vars(request)["sending"] = sending
         return None
 
 
-def _digest(request: HttpRequest) -> str:
+def _sent_values(request: HttpRequest) -> str:
     """The token's random part is stored nowhere, so no guess at a typed text can be tried against the digest."""
     fields = sorted((name, values) for name, values in request.POST.lists() if name not in _SET_BY_SCRIPTS)
     files = []
@@ -94,8 +99,7 @@ def _digest(request: HttpRequest) -> str:
             content: Any = upload.file
             files.append([name, upload.name, file_digest(content, "sha256").hexdigest()])
             upload.seek(0)
-    sent = json.dumps([request.user.pk, request.get_full_path(), fields, files])
-    return salted_hmac(__name__, sent, algorithm="sha256").hexdigest()
+    return json.dumps([request.user.pk, request.get_full_path(), fields, files])
 
 
 @contextmanager
@@ -117,8 +121,9 @@ def _remember(sending: Sending, request: HttpRequest, response: HttpResponse) ->
     url = response.get("HX-Redirect") or response.get("Location")
     if not (url and sending.has_written and request.user.is_authenticated) or _has_error_message(request):
         return
+    encrypted_url = sending.cipher.encrypt(urljoin(request.get_full_path(), url).encode()).decode()
     try:
-        cache.set(sending.key, urljoin(request.get_full_path(), url), _KEPT_SECONDS)
+        cache.set(sending.key, encrypted_url, _KEPT_SECONDS)
     except DatabaseError:  # the step is saved, and must not be answered as a failure
         logger.warning("a sending could not be remembered")
 

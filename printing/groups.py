@@ -99,12 +99,15 @@ def _label_words(pairs: Sequence[Pair]) -> Iterator[str]:
 
 
 def _labels(pairs: Sequence[Pair], words: set[str]) -> Iterator[str]:
+    """A label holds to the end of its sentence, or of its line if it shares that with its items."""
     label = ""
+    is_inline = False
     for phrase, separator in pairs:
         if phrase in words:
             label = phrase
+            is_inline = "\n" not in separator
         yield label
-        if "。" in separator:
+        if "。" in separator or (is_inline and "\n" in shape(separator)):
             label = ""
 
 

@@ -160,9 +160,10 @@ def _compare_phrases(new: list[Pair], old: list[Pair], by_item: bool) -> list[Ru
         if left and not here and pieces and shape(old[old_from - 1][1]) != shape(pieces[-1].text):
             pieces += _gone_from_end(left, old[old_from - 1][1], pieces.pop())
             continue
-        # Compared word by word, a phrase that has only moved would have no mark.
-        is_whole = by_item or any(phrase in moved for _, (phrase, _) in here)
-        pieces += _replaced(here, left, "" if is_whole else _block(old[old_from:old_to])[0])
+        # Compared word by word with itself, a phrase that has moved would have no mark.
+        moved_here = moved & {phrase for _, (phrase, _) in here}
+        clause, _ = _block([pair for pair in old[old_from:old_to] if pair[0] not in moved_here])
+        pieces += _replaced(here, left, "" if by_item else clause)
     return pieces
 
 

@@ -125,7 +125,8 @@ class TestWithAFileThatRanOut:
 
     def test_a_list_of_an_earlier_release_without_a_day_asks_the_office_for_one(self, client, ward):
         clerk, *_ = ward
-        confirmed_list(ON, clerk).store_as(SYSTEM, action="move_disposal_due", reason="以前の版", due_on=None)
+        disposal = draw_up_disposal(due_on=ON, on=ON, actor=clerk)
+        disposal.store_as(SYSTEM, action="move_disposal_due", reason="以前の版", due_on=None)
         (task,) = tasks(clerk, "disposals_without_due", ON)
         client.force_login(clerk)
         assert client.post(task.step_url, {"due_on": "2099-04-01", "reason": "期限の設定"}).status_code == 303

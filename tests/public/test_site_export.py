@@ -200,7 +200,7 @@ def test_the_office_exports_as_a_job_downloads_and_records_the_upload(locked_wri
         assert office.press(page, page.primary()[0]).status == 200
     assert office.open(reverse("site_status")).root.xpath("//main//a[contains(., '進み具合')]")
     jobs.run(Job.objects.get().pk)
-    assert locked_writes == [False]
+    assert locked_writes == [False, False]  # the marker and the content
     end_transaction()
     job = Job.objects.get()
     page = office.open(job.result_url)
@@ -214,7 +214,7 @@ def test_the_office_exports_as_a_job_downloads_and_records_the_upload(locked_wri
 def test_the_command_writes_the_zip_or_says_why_not(tmp_path, locked_writes):
     call_command("export_site", tmp_path / "site.zip", stdout=StringIO())
     assert "index.html" in files_of((tmp_path / "site.zip").read_bytes())
-    assert locked_writes == [False]
+    assert locked_writes == [False, False]  # the marker and the content
     with pytest.raises(CommandError, match="出力先を確認"):
         call_command("export_site", tmp_path / "none" / "site.zip")
     assert SiteExport.objects.count() == 1

@@ -7,7 +7,6 @@ from django.conf import settings
 UNESCAPED = re.compile(r"[\w.]*\s*\|\s*safe(?:seq)?\b|autoescape\s+off")
 OWN_MARKUP = {
     "disclosures/request.html": ["paper|safe"],
-    "django/forms/field.html": ["field.help_text|safe"],
     "incidents/desk/_paper.html": ["paper|safe"],
     "mfa/totp/activate_form.html": ["totp_svg|safe"],
 }

@@ -48,7 +48,6 @@ ENDS = {
     "approved_final_report": ("incidents.Statement", OFFICE[:1], {"issued"}),  # no head, so no second approval
     "drafted_release": ("incidents.Statement", OFFICE, {"issued"}),
     "approved_letter": ("incidents.Statement", OFFICE[:1], {"issued"}),
-    "paused_interview": ("records.Proposal", (*DEPARTMENT, OFFICE[0]), {"notified"}),
 }
 DAYS_AHEAD = 90
 OUTSIDE = Path(__file__).parents[1] / "files" / "outside"
@@ -268,6 +267,13 @@ def answers(proposal):
     return {"typed": typed, "chosen": dict(record.answers)}
 
 
+def resumed(rows):
+    """Reads the status, and whether the clerk goes on at a page with questions."""
+    proposal = rows.get()
+    page = opened(signed_in(DEPARTMENT[0])[0], reverse("resume_proposal", args=[proposal.pk]))
+    return [proposal.status, page.status_code, bool(html.fromstring(page.text).xpath("//main//form//fieldset"))]
+
+
 def pair(rows):
     """Reads the status, how many sheets there are, and the partners and 業務 that they name."""
     records = rows.get().records()
@@ -356,6 +362,7 @@ WAITING = {
         pair,
         ["notified", 2, {("見本照会サービス株式会社", "口座の照会に関する業務（見本）")}],
     ),
+    "paused_interview": ("records.Proposal", resumed, ["draft", 200, True]),  # `interview_halfway` goes to its end
     "announced_incident": ("incidents.Incident", publication, ["open", "at_once", False]),
     "posted_release": ("incidents.Statement", posting, [(False,)]),
     "incident_with_apology": ("incidents.Incident", contacts, [("phone", False)]),
@@ -410,7 +417,10 @@ def answer(field):
 
 
 def values_of(form, button):
-    """What a browser sends, with an answer for each field that was refused, or is required and empty."""
+    """What a browser sends, with an answer for each field that was refused, or is required and empty.
+
+    A text that the chosen answer has no use for is taken out again.
+    """
     values = {}
     for name, value in form.form_values():
         values.setdefault(name, []).append(value.replace(TO_FILL, "見本"))
@@ -419,7 +429,10 @@ def values_of(form, button):
         is_refused = field.xpath("ancestor-or-self::*[@aria-invalid='true']")
         is_question = field.get("type") == "radio" and field.name == "publication"
         is_required = is_question or re.search("必須$|業務またはファイル", label_of(field))
-        if is_refused or (is_empty and is_required):
+        refusal = field.xpath("string(//*[@id=$id])", id=f"{field.get('id')}_error")
+        if "使わない欄です" in refusal:
+            values[field.name] = [""]
+        elif is_refused or (is_empty and is_required):
             values[field.name] = [answer(field)]
     return values | ({button.get("name"): button.get("value", "")} if button.get("name") else {})
 

@@ -143,9 +143,9 @@ def resume_at(stations: Sequence[Station], check_url: Callable[[], str]) -> str:
 
 
 def next_url(request: HttpRequest, here: Station, stations: Sequence[Station], check_url: Callable[[], str]) -> str:
-    """Where the button of a saved page leads, by the `stations` as they are now. `?checking` came from 回答の確認."""
-    if (home := paused(request)) or "checking" in request.GET:
-        return home or check_url()
+    """Where the button of a saved page leads, by the `stations` as they are now."""
+    if home := paused(request):
+        return home
     if request.POST.get("then") == "back":
         return next((one for one in reversed(stations) if one.place < here.place), here).url
     return next((one.url for one in stations if one.place > here.place), "") or check_url()

@@ -6,6 +6,7 @@ from organization.roles import Role
 
 PLANNED = "planned"
 SETTLED = "settled"
+DROPPED = "dropped"
 OPEN = "open"
 REPORTED = "reported"
 DRAFT = "draft"
@@ -17,9 +18,10 @@ def _desk(*states: str) -> dict[Role, Grant]:
 
 # A department sees its own audits and those that its people carry out.
 _SEE = {**{role: Grant(Scope.OWN_OR_SHARED) for role in DEPARTMENT}, **_desk()}
+_CARRIED_OUT = Grant(Scope.ADDRESSED, frozenset({PLANNED, SETTLED, DROPPED}))
 # The result of its own audit it sees once that is settled. So does the office, which audits/visibility.py decides.
 _SEE_RESULT = {
-    **{role: Grant(Scope.OWN, frozenset({SETTLED}), besides=Grant(Scope.ADDRESSED)) for role in DEPARTMENT},
+    **{role: Grant(Scope.OWN, frozenset({SETTLED}), besides=_CARRIED_OUT) for role in DEPARTMENT},
     **_desk(),
 }
 

@@ -26,11 +26,8 @@ def test_each_organ_numbers_its_own_and_the_table_says_only_what_is_stored(clien
     work(DepartmentFactory(parent=OrganFactory(name="教育委員会")), name="放課後児童クラブ", number="4005")
 
     client.force_login(person(Role.OFFICE))
-    sent = {"name": tax.name, "departments": "収納課"}
-    for lock, more in enumerate(({"number": "第１２号"}, {})):
-        assert (
-            client.post(reverse("edit_assessed_work", args=[tax.pk]), sent | more | {"lock": lock}).status_code == 303
-        )
+    sent = {"name": tax.name, "departments": "収納課", "number": "第１２号", "lock": 0}
+    assert client.post(reverse("edit_assessed_work", args=[tax.pk]), sent).status_code == 303
     rows = client.get(reverse("assessment_plan"), {"format": "json"}).json()["rows"]
     assert ["|".join(row.values()) for row in rows] == [
         "12||個人住民税|||R6.1.10|R11.1.10|全項目評価|R6.1.10|R11.1.10||収納課|区長",

@@ -105,7 +105,7 @@ def _labels(pairs: Sequence[Pair], words: set[str]) -> Iterator[str]:
     for phrase, separator in pairs:
         if phrase in words:
             label = phrase
-            is_inline = "\n" not in separator
+            is_inline = "\n" not in separator and not separator.startswith(("、", "，"))
         yield label
         if "。" in separator or (is_inline and "\n" in shape(separator)):
             label = ""

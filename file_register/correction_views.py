@@ -1,12 +1,13 @@
 """個人情報ファイルの訂正と取消し: the pages."""
 
 from copy import copy
-from typing import Any
+from typing import Any, cast
 
 from django.forms import BaseForm
 
 from file_register import reading, services
 from file_register.forms import EditPersonalFileForm
+from file_register.models import PersonalFileVersion
 from file_register.services.corrections import FILES
 from file_register.step_views import VersionStepView
 from history import conflicts
@@ -37,7 +38,7 @@ class CorrectPersonalFileView(views.CorrectView, VersionStepView):
 
     def compare(self, form: BaseForm, conflict: StaleEdit) -> list[Difference]:
         conflicts.refuse(form, conflict)
-        return reading.conflicts(form, conflict.current)
+        return reading.conflicts(form, cast(PersonalFileVersion, conflict.current))
 
 
 class CorrectFileDayView(views.CorrectDayView, VersionStepView):

@@ -62,7 +62,8 @@ class NoticeSteps:
         if not asked and (case.is_notice_unsent or not (case.extended_on or case.mass_notified_on)):
             days = 30 + max((one["days"] for one in case.earlier_extensions), default=0)
             assert case.outcomes.standing() or case.due_on == case.received_on + timedelta(days=days)
-        if case.is_notice_unsent is False:  # no step here records that a longer term was notified elsewhere
+        told_elsewhere = case.history.filter(action__in=("extend_request", "notify_mass"), is_notice_unsent=False)
+        if case.is_notice_unsent is False and not told_elsewhere.exists():
             letters = case.letters.filter(kind__in=(LetterKind.EXTENSION, LetterKind.MASS))
             came_back = any(dispatch_of(one).returns for one in letters.exclude(issued_on=None))
             assert letters.sent().exists() or asked or (came_back and case.outcomes.exists())

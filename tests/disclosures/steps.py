@@ -74,10 +74,10 @@ def correction(**given):
     return received(kind=RequestKind.CORRECTION, values=values, **given)
 
 
-def heard(case, opposes=True, answers=True, name="見本　次郎", on=ON):
+def heard(case, opposes=True, answers=True, name="見本　次郎", on=ON, sends_later=False):
     """A third party that was asked, and has answered unless `answers` says no."""
     given = {"document": None, "name": name, "address": "", "asked_on": on, "due_on": on + timedelta(days=14)}
-    row = ask_third_party(case, sends_later=False, **given, on=on, actor=SYSTEM)
+    row = ask_third_party(case, sends_later=sends_later, **given, on=on, actor=SYSTEM)
     if not answers:
         return row
     return answer_third_party(row, answered_on=ON, opposes=opposes, opinion="", on=ON, actor=SYSTEM)

@@ -102,7 +102,7 @@ def test_before_the_decision_the_steps_lead_in_turn_and_the_later_ones_say_nothi
     assert (next_step(case), send(case).kind) == ("期限の延長の通知", LetterKind.EXTENSION)
     answered(referral)
     assert next_step(case) == "決定"
-    heard(case, answers=False)
+    heard(case, answers=False, sends_later=True)
     assert next_step(case) == "第三者1への意見照会"
     send(case)
     assert next_step(case) == "第三者1の意見書"

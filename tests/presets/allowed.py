@@ -138,6 +138,7 @@ PRESETS = {
         "correct_personal_file": "has_manual_twin has_sensitive kind",
         "correct_record": "criterion grounds kinds providing_department",
         "correct_supervision": "check_# kind",
+        "edit_cell_of_activity": "item_kinds",
         "decide_publication": "publication",
         "decide_request": "checked_titles found-withheld.ground kind",
         "change_master": "at_once_heads by_decision publishes_small",

@@ -9,8 +9,9 @@ from collections.abc import Mapping
 from datetime import date
 from typing import Any
 
-from audits.models import Audit, AuditItem, Auditor, AuditPaper, AuditStatus, PaperStatus, TrainingKind, WatchPolicy
+from audits.models import Audit, AuditItem, Auditor, AuditPaper, AuditStatus, TrainingKind, WatchPolicy
 from audits.standard_items import standard_items
+from dispatches.papers import PaperStatus
 from history.writing import SYSTEM
 from organization import rules
 from organization.demo import read_fixture, write

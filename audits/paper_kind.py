@@ -6,12 +6,13 @@ from typing import Any
 
 from audits import drafting
 from audits.independence import is_own_audit
-from audits.models import Audit, AuditItem, AuditPaper, AuditStatus, PaperStatus
+from audits.models import Audit, AuditItem, AuditPaper, AuditStatus
 from audits.services import papers as services
 from audits.sheets import CODE
 from common import municipality
 from dispatches.kinds import AUDIT, Description, LayoutUse, Options, PaperKind, finished_page
 from dispatches.models import Dispatch, Way
+from dispatches.papers import PaperStatus
 from dispatches.services.rows import of_draft
 from history.facts import ChangedFact, Fact
 from history.writing import Actor

@@ -8,7 +8,8 @@ from typing import Any
 
 from django.db.models import QuerySet
 
-from audits.models import AuditPaper, PaperStatus
+from audits.models import AuditPaper
+from dispatches.papers import PaperStatus
 from files import issued
 from incidents.models import Style
 from incidents.statements import sheets as statements

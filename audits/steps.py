@@ -7,11 +7,12 @@ from functools import cached_property
 from django.urls import reverse
 
 from audits.independence import OwnDepartment
-from audits.models import Audit, AuditFinding, Auditor, AuditPaper, AuditStatus, FindingStatus, PaperStatus
+from audits.models import Audit, AuditFinding, Auditor, AuditPaper, AuditStatus, FindingStatus
 from audits.services.results import Gaps, gaps_of, require_independent_team
 from common.municipality import localize
 from common.wareki import format_date
 from dispatches.models import Status
+from dispatches.papers import PaperStatus
 from dispatches.steps import UNDER_WAY, paper_step
 from organization import rules
 from organization.models import User

@@ -14,11 +14,11 @@ from audits.models import (
     AuditStatus,
     AuditTurn,
     FindingStatus,
-    PaperStatus,
     TrailCheck,
 )
 from common import fiscal_year
 from dispatches.models import Dispatch
+from dispatches.papers import PaperStatus
 from organization.charge_holders import SECTION_STAFF, staffed
 from organization.models import Role
 from web.tasks import Calendar, Due, Priority, Task, TaskSource, department_names, register

@@ -3,7 +3,6 @@
 from django.db import models
 
 from common import regime
-from registry.models import UNDECIDED as UNDECIDED
 from registry.models import ActivityStatus
 
 FileStatus = ActivityStatus  # both registers store the same states

@@ -10,14 +10,13 @@ from django.utils import timezone
 
 from common import regime
 from common.municipality import localize
-from file_register.kinds import UNDECIDED
 from file_register.models import FileActivity, PersonalFile, PersonalFileVersion, PublicEntry
 from registry.misfits.leftovers import Leftovers
 from registry.misfits.relations import FiledRelation
 from registry.misfits.rules import CHANGE, OFFICE, Misfit, Rule, register, remedy
 from registry.misfits.shapes import Among, Implies, SensitiveItems, Within
 from registry.misfits.sources import Source
-from registry.models import ActivityVersion
+from registry.models import UNDECIDED, ActivityVersion
 
 # Before the Act the registers asked for 要注意情報, which is another thing.
 SENSITIVE_SINCE = next(one.first for one in regime.TABLE if one.regime is regime.Regime.ACT) or date.min

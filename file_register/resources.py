@@ -31,12 +31,12 @@ from exchange.drafts import Draft, Remark
 from exchange.lives import Entry
 from exchange.rows import Record
 from exchange.versioned import ID, is_number
-from file_register.kinds import EXCLUSION_CHOICES, UNDECIDED, FileKind, WithheldPart
+from file_register.kinds import EXCLUSION_CHOICES, FileKind, WithheldPart
 from file_register.migrating import FileWriter, count_faults
 from file_register.models import FileActivity, FileCount, PersonalFileVersion, PublishedState
 from file_register.services.renaming import names_of
 from registry.custom_fields.resources import CustomFieldsResource
-from registry.models import Activity, ActivityStatus
+from registry.models import UNDECIDED, Activity, ActivityStatus
 
 MARK = "移行"
 BY_ID = "#"  # before the 管理番号 of a business that has no number

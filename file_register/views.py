@@ -17,7 +17,7 @@ from common.templatetags.ui import chip
 from common.templatetags.wording import wareki_plain
 from common.views import as_of
 from file_register import duties, listing, presenting, sheets
-from file_register.kinds import UNDECIDED, FileStatus, PublicRegister
+from file_register.kinds import FileStatus, PublicRegister
 from file_register.models import PersonalFile, PersonalFileVersion
 from file_register.search import VERSIONS
 from history.errors import DomainError
@@ -29,7 +29,7 @@ from printing.answering import answer_pdf
 from registry.coming_lists import COMING, RegisterListView
 from registry.custom_fields.lists import with_custom_columns
 from registry.misfits.queries import marks
-from registry.models import Activity
+from registry.models import UNDECIDED, Activity
 from registry.procedure.lists import STATES, USUAL_STATE, state_conditions
 from web.batches import print_as_job
 from web.columns import ASCENDING, NUMBER, Column, Kind, field_columns

@@ -4,7 +4,7 @@ from audits.models.audits import Audit, AuditAnswer, AuditKind, Auditor, AuditSt
 from audits.models.changes import IndexedChange, WatchPolicy
 from audits.models.findings import AuditFinding, FindingStatus
 from audits.models.items import AuditItem, Register
-from audits.models.papers import AuditPaper, PaperStatus
+from audits.models.papers import AuditPaper
 from audits.models.rotations import AuditRotation, AuditTurn
 from audits.models.trail_checks import TrailCheck
 from audits.models.trainings import Training, TrainingKind
@@ -22,7 +22,6 @@ __all__ = [
     "Auditor",
     "FindingStatus",
     "IndexedChange",
-    "PaperStatus",
     "Register",
     "Reply",
     "TrailCheck",

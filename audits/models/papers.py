@@ -6,8 +6,7 @@ from django.db.models import Q
 from common import fiscal_year
 from common.pages import HasPage
 from common.validators import long_text, reason_text
-from dispatches.papers import Dispatched, PaperQuerySet
-from dispatches.papers import PaperStatus as PaperStatus
+from dispatches.papers import Dispatched, PaperQuerySet, PaperStatus
 from files.models import StoredFile
 from history.frozen import FrozenOnceIssued
 from history.locking import CountedSaves

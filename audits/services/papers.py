@@ -8,10 +8,11 @@ from django.utils import timezone
 
 from audits import drafting
 from audits.keeping import PAPER
-from audits.models import Audit, AuditItem, AuditPaper, PaperStatus
+from audits.models import Audit, AuditItem, AuditPaper
 from audits.sheets import CODE
 from common import fiscal_year as years
 from common.wareki import format_date
+from dispatches.papers import PaperStatus
 from dispatches.services import approvals, issues
 from dispatches.services.issues import NO_PARTICULARS, Particulars
 from files import services as files

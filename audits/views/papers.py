@@ -7,12 +7,13 @@ from django.shortcuts import render
 from django.views.decorators.http import require_GET
 
 from audits.forms.papers import DraftPaperForm, EditPaperForm, IssuePaperForm
-from audits.models import AuditPaper, PaperStatus
+from audits.models import AuditPaper
 from audits.services import papers as services
 from audits.sheets import CODE
 from audits.views.base import LIST_PAGE
 from common.views import go_to
 from dispatches import kinds
+from dispatches.papers import PaperStatus
 from dispatches.services.approvals import Standing
 from dispatches.views.mixins import IssueMixin
 from organization import rules

@@ -8,13 +8,13 @@ from django.urls import reverse
 from django.utils import timezone
 
 from common.fields import PartialDateField
-from file_register.kinds import EXCLUSION_CHOICES, UNDECIDED, FileKind, FileStatus, WithheldPart
+from file_register.kinds import EXCLUSION_CHOICES, FileKind, FileStatus, WithheldPart
 from files.models import Scan
 from history.models import TrackedModel
 from history.versions import VersionModel, VersionQuerySet
 from organization.models import Department
 from organization.scoping import DepartmentScoped
-from registry.models import Activity, ActivityVersion, CustomField, FiledVersion, OfVersion
+from registry.models import UNDECIDED, Activity, ActivityVersion, CustomField, FiledVersion, OfVersion
 
 
 class PersonalFile(DepartmentScoped, TrackedModel):

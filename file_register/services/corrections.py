@@ -13,7 +13,7 @@ from django.utils import timezone
 
 from common.wareki import format_date
 from file_register import duties, reading
-from file_register.kinds import UNDECIDED, FileStatus
+from file_register.kinds import FileStatus
 from file_register.models import FileActivity, PersonalFileVersion
 from file_register.services import steps
 from file_register.services.drafting import COPIED, EDITABLE, follow_split, link_activities
@@ -26,7 +26,7 @@ from organization import modules
 from organization.models import Department
 from registry.coming import TIMELINES, Plan
 from registry.corrections import ACTIVITIES
-from registry.models import Activity, ActivityVersion
+from registry.models import UNDECIDED, Activity, ActivityVersion
 from registry.procedure import corrections, effects, filings, withdrawals
 from registry.procedure.effects import Effect, named
 from registry.procedure.registers import Register

@@ -6,7 +6,7 @@ from django.core.exceptions import ValidationError
 from django.db import transaction
 
 from file_register.defaults import organ_name as default_organ_name
-from file_register.kinds import UNDECIDED, FileStatus
+from file_register.kinds import FileStatus
 from file_register.models import PersonalFileVersion
 from file_register.services.drafting import COPIED, link_activities
 from file_register.services.errors import NoSuccessor
@@ -16,6 +16,7 @@ from history.writing import Actor
 from organization.locks import locked
 from organization.models import Department
 from organization.models.departments import successors_on
+from registry.models import UNDECIDED
 
 ACTION = "rename_file_section"
 

@@ -12,7 +12,7 @@ from django.utils import timezone
 from common import regime
 from common.wareki import format_date
 from file_register.defaults import organ_name
-from file_register.kinds import UNDECIDED, FileStatus
+from file_register.kinds import FileStatus
 from file_register.models import PersonalFileVersion
 from file_register.services.counting import count_today
 from file_register.services.drafting import COPIED, EDITABLE, follow_split, link_activities
@@ -24,7 +24,7 @@ from organization import rules
 from organization.locks import locked
 from organization.models.departments import heir_for
 from registry.coming import lasting
-from registry.models import Activity, ActivityVersion
+from registry.models import UNDECIDED, Activity, ActivityVersion
 from registry.procedure import filings, steps
 from registry.procedure.registers import notify_departments
 

@@ -7,7 +7,7 @@ import pytest
 from django.core.exceptions import ValidationError
 from django.urls import reverse
 
-from audits.models import AuditPaper, PaperStatus
+from audits.models import AuditPaper
 from audits.services.findings import add_finding
 from audits.services.papers import (
     NothingAudited,
@@ -17,6 +17,7 @@ from audits.services.papers import (
     issue_audit_paper,
 )
 from dispatches.errors import NoLongerDraft
+from dispatches.papers import PaperStatus
 from dispatches.services.issues import Particulars
 from history.errors import IssuedIsFrozen
 from history.writing import SYSTEM

@@ -51,6 +51,12 @@ def digest_of(dispatch: Dispatch, page: str) -> str:
     return dispatch.key.digest(page.encode()) if dispatch.key else sha256(page.encode()).hexdigest()
 
 
+def bundle_digest(dispatch: Dispatch) -> str:
+    """Return the digest of all the pages that the approver of `dispatch` reads."""
+    papers = submitted_with(dispatch, dispatch.paper_kind.get(dispatch.row))
+    return digest_of(dispatch, "".join(pages_of(papers)))
+
+
 @dataclass
 class Standing:
     """Where the approval of a draft stands, if it were issued with `options`."""
@@ -242,9 +248,7 @@ def why_not_approvable(dispatch: Dispatch, row: Any, page: str) -> str:
 
 
 @transaction.atomic
-def approve_dispatch(
-    dispatch: Dispatch, *, on: date, actor: User, seen: str | None = None, comment: str = ""
-) -> Dispatch:
+def approve_dispatch(dispatch: Dispatch, *, seen: str, on: date, actor: User, comment: str = "") -> Dispatch:
     """Approve the paper and those submitted with it, or none. `seen` is the digest of the pages that were read.
 
     Raises NotApprover, FactsChanged, OtherStage.
@@ -254,7 +258,7 @@ def approve_dispatch(
     pages = pages_of(papers)
     for (member, paper), page in zip(papers, pages, strict=True):
         _require_approvable(member, paper, page, on, actor)
-    if seen not in (None, digest_of(dispatch, "".join(pages))):
+    if seen != digest_of(dispatch, "".join(pages)):
         raise OtherStage(
             "このページを開いた後に、書類の内容が変わりました。表示されている内容を、改めて確認してください。"
         )

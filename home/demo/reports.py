@@ -6,7 +6,7 @@ from django.db import transaction
 from django.utils import timezone
 
 from dispatches.models import Mode, approval_mode
-from dispatches.services.approvals import approve_dispatch, approvers, submit_paper
+from dispatches.services.approvals import approve_dispatch, approvers, bundle_digest, submit_paper
 from history.writing import SYSTEM
 from home.demo.registers import FIRST_YEAR
 from home.demo.scenario import Scenario
@@ -58,6 +58,6 @@ def _approve(year: int, day: date, today: date) -> None:
         return
     report, officer = AnnualReport.objects.of_year(year), holders([Role.OFFICE], today)[0]
     dispatch = submit_paper(PAPER_KIND, report, options={"remark": NOTE}, on=day, actor=officer)
-    approve_dispatch(dispatch, on=day, actor=approvers(dispatch, report, today)[0])
+    approve_dispatch(dispatch, seen=bundle_digest(dispatch), on=day, actor=approvers(dispatch, report, today)[0])
     for notice in Notice.objects.filter(read_at=None, text__endswith=dispatch.title):
         read_notice(notice, actor=notice.user, at=timezone.now())

@@ -14,7 +14,6 @@ from councils.meetings.services.outcomes import record_outcome
 from councils.models import Distribution, LetterKind, Result, Subject
 from councils.papers.services import add_paper, distribute
 from dispatches.models import Dispatch
-from dispatches.services.approvals import approve_dispatch
 from dispatches.services.issues import Particulars
 from history.writing import SYSTEM
 from notices import jobs
@@ -24,7 +23,7 @@ from records.sheets.kinds import LINKAGE, OUTSOURCING
 from tests.councils.factories import TermFactory, meeting_of
 from tests.councils.letters import asked, drafted
 from tests.councils.sittings import adjourned, sitting, told
-from tests.dispatches.desk import choose, office
+from tests.dispatches.desk import choose, office, read_and_approve
 from tests.files.conftest import pdf
 from tests.home.dashboards import tasks
 from tests.organization.factories import person
@@ -255,6 +254,6 @@ def test_an_older_tab_does_not_blank_the_number_of_an_approved_notice(meeting):
     choose()
     older, newer = (visitor.open(meeting.get_absolute_url()) for _ in range(2))
     press(visitor, newer, "決裁依頼", document_number="見本第4号")
-    approve_dispatch(Dispatch.objects.get(), on=timezone.localdate(), actor=desk.head)
+    read_and_approve(Dispatch.objects.get(), on=timezone.localdate(), actor=desk.head)
     press(visitor, older, "決裁依頼")
     assert Dispatch.objects.values_list("approval", "number").get() == ("approved", "見本第4号")

@@ -36,7 +36,7 @@ from printing.prose.filling import TO_FILL
 from tests.courses import Course, step, usually
 from tests.disclosures.factories import PERSON
 from tests.disclosures.steps import all_titles, answered, asked, decided, documented, executed, name_withheld
-from tests.dispatches.desk import has_left
+from tests.dispatches.desk import has_left, read_and_approve
 from tests.dispatches.sending import WHY, Sending, dispatches
 
 NO_YES, RARELY = [False, True], usually(False, True)
@@ -390,7 +390,7 @@ class RequestSteps(Sending, Course):
     @step(dispatches, lambda row: row.stage == Approval.REQUESTED, weight=8)
     def approve_dispatch(self, dispatch):
         shown = submitted_with(dispatch, self.papers().get(pk=dispatch.row))
-        approvals.approve_dispatch(dispatch, on=self.today, actor=self.approver)
+        read_and_approve(dispatch, on=self.today, actor=self.approver)
         for _, letter in shown:
             self.memory.approved[letter.pk] = undated(self.papers().get(pk=letter.pk))
 

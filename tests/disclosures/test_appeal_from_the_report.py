@@ -37,7 +37,7 @@ from tests.disclosures.standing import again
 from tests.disclosures.steps import ON, documented, executed, name_withheld, notified
 from tests.disclosures.test_law_requests import page
 from tests.dispatches import desk as papers
-from tests.dispatches.desk import browser, dispatch_of, has_left
+from tests.dispatches.desk import browser, dispatch_of, has_left, read_and_approve
 from tests.records.test_record_pages import text_of
 from tests.wards import shared
 from tests.writes import refused
@@ -123,7 +123,7 @@ def test_a_ruling_is_a_draft_until_the_approval_of_its_paper_and_takes_that_day(
     submitted = papers.submitted(letter, w.people, ENTERED)
     assert (now(appeal).ruled_on, now(appeal).ruling, now(appeal).new_kind) == (None, "", "")
     assert "一部認容" not in "".join(one.title + one.note for one in steps_of(again(w.case), set(RULES), LATER))
-    approvals.approve_dispatch(submitted, on=APPROVED, actor=w.people.head)
+    read_and_approve(submitted, on=APPROVED, actor=w.people.head)
     letter.refresh_from_db()
     letter = letters.issue_letter(letter, lock=letter.lock, particulars=has_left(letter), **BY)
     assert (now(appeal).ruled_on, now(appeal).ruling) == (APPROVED, Ruling.PARTLY_UPHELD)

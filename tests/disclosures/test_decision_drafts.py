@@ -27,7 +27,7 @@ from disclosures.letters.subjects import subjects_of
 from disclosures.models import LetterKind, Ruling
 from disclosures.statistics.reading import bases_of
 from dispatches.models import Mode
-from dispatches.services.approvals import approve_dispatch, record_approval, return_dispatch
+from dispatches.services.approvals import record_approval, return_dispatch
 from dispatches.services.issues import Particulars
 from history.writing import SYSTEM
 from organization.models import Department, Role
@@ -59,7 +59,7 @@ from tests.disclosures.test_desk import (
 )
 from tests.disclosures.test_law_requests import ruled
 from tests.dispatches import desk as papers
-from tests.dispatches.desk import TODAY, browser, choose, dispatch_of
+from tests.dispatches.desk import TODAY, browser, choose, dispatch_of, read_and_approve
 from tests.ending import end_transaction
 from tests.home.dashboards import tasks
 from tests.organization.factories import DepartmentFactory, person
@@ -142,7 +142,7 @@ def test_the_wait_of_a_third_party_and_the_figures_count_from_the_approval(desk,
     assert press(clerk, page, **typed | (SUBMIT if mode == Mode.IN_APPLICATION else {"number": "1"})).status_code == 303
     monkeypatch.setattr(timezone, "now", clock(approved_on))
     if mode == Mode.IN_APPLICATION:
-        approve_dispatch(dispatch_of(case.letters.get()), on=approved_on, actor=desk.people.head)
+        read_and_approve(dispatch_of(case.letters.get()), on=approved_on, actor=desk.people.head)
     paper = {"approved_on": approved_on, "approver": "情報公開課長"} if mode == Mode.RECORDED else {}
     assert press(browser(desk.people.clerk), case, **paper).status_code == 303
     outcome, notice = case.outcomes.get(), case.letters.get()

@@ -16,7 +16,7 @@ from disclosures.letters.gaps import gaps_of
 from disclosures.letters.services import redraft_letter, words_of
 from disclosures.letters.told import told_by
 from disclosures.models import FeeSchedule, LetterKind
-from dispatches.services.approvals import Standing, approve_dispatch, submit_paper
+from dispatches.services.approvals import Standing, submit_paper
 from history.writing import SYSTEM
 from organization.models import Role
 from printing import sheets as printed
@@ -29,6 +29,7 @@ from tests.disclosures.steps import ON, TITLE, decided, documented, heard, notif
 from tests.disclosures.test_law_requests import page as paper_of
 from tests.disclosures.test_letter_checks import BLANKS, typed, url
 from tests.dispatches import desk
+from tests.dispatches.desk import read_and_approve
 from tests.incidents.pages import boxes, signed_in
 from tests.wards import shared
 from tests.writes import nothing_written, rolled_back
@@ -207,7 +208,7 @@ def test_naming_the_blanks_voids_no_approval(office):
     desk.choose()
     people = desk.office()
     dispatch = submit_paper(letter.PAPER_KIND, letter, on=desk.TODAY, actor=people.clerk)
-    approve_dispatch(dispatch, on=desk.TODAY, actor=people.head)
+    read_and_approve(dispatch, on=desk.TODAY, actor=people.head)
     upgrading.name_layout_blanks()
     letter.refresh_from_db()
     assert (letter.stage, Standing.of(dispatch.paper_kind, letter).is_void) == ("approved", False)

@@ -5,7 +5,7 @@ from types import SimpleNamespace
 from django.utils import timezone
 
 from dispatches.models import ApprovalPolicy, Dispatch, Mode
-from dispatches.services.approvals import approve_dispatch, submit_paper
+from dispatches.services.approvals import approve_dispatch, bundle_digest, submit_paper
 from dispatches.services.issues import Particulars
 from history.writing import SYSTEM
 from organization.models import Department, Role
@@ -33,8 +33,13 @@ def submitted(paper, desk, on=TODAY):
     return submit_paper(paper.PAPER_KIND, paper, on=on, actor=desk.clerk)
 
 
+def read_and_approve(dispatch, *, on, actor):
+    seen = bundle_digest(Dispatch.objects.get(pk=dispatch.pk))
+    return approve_dispatch(dispatch, seen=seen, on=on, actor=actor)
+
+
 def approved(paper, desk, on=TODAY):
-    return approve_dispatch(submitted(paper, desk, on), on=on, actor=desk.head)
+    return read_and_approve(submitted(paper, desk, on), on=on, actor=desk.head)
 
 
 def dispatch_of(paper):

@@ -22,7 +22,7 @@ from dispatches import kinds
 from dispatches.errors import NotApproved
 from dispatches.models import Dispatch, Mode
 from dispatches.services.afterwards import correct_dispatch
-from dispatches.services.approvals import Standing, approve_dispatch, lapse_if_changed, submit_paper
+from dispatches.services.approvals import Standing, lapse_if_changed, submit_paper
 from history.facts import REFRESH, FactsChanged
 from history.writing import SYSTEM
 from home.inbox import inbox_of
@@ -40,7 +40,7 @@ from tests.councils.factories import AppointmentFactory, TermFactory, meeting_of
 from tests.councils.sittings import sitting
 from tests.disclosures import letters
 from tests.disclosures.factories import received
-from tests.dispatches.desk import TODAY, approved, browser, choose, office, submitted
+from tests.dispatches.desk import TODAY, approved, browser, choose, office, read_and_approve, submitted
 from tests.dispatches.test_present_facts import moved
 from tests.ending import end_transaction
 from tests.incidents import test_statements as statements
@@ -160,7 +160,7 @@ def version(client, url):
 
 def approve(code, row, desk, options):
     dispatch = submit_paper(code, row, options=options, on=TODAY, actor=desk.clerk)
-    return approve_dispatch(dispatch, on=TODAY, actor=desk.auditor if code == "audit-paper" else desk.head)
+    return read_and_approve(dispatch, on=TODAY, actor=desk.auditor if code == "audit-paper" else desk.head)
 
 
 @pytest.mark.parametrize("kind", kinds.every(), ids=lambda kind: kind.code)
@@ -281,7 +281,7 @@ def test_no_notice_or_packet_names_a_withdrawn_proposal_and_the_home_tells_of_th
     meeting, proposal, clerk = convocation().row, proposal_in("accepted", linked_on="R29.4.1"), browser(desk.clerk)
     item = put_on_agenda(meeting, proposal, kind=BlockKind.REPORT, actor=SYSTEM)
     secretary = person(Role.SECRETARIAT, desk.department)
-    dispatch = approve_dispatch(
+    dispatch = read_and_approve(
         submit_paper("convocation", meeting, on=TODAY, actor=secretary), on=TODAY, actor=desk.head
     )
     packet = reverse("distribute_papers", args=[meeting.pk])

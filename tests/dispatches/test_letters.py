@@ -25,7 +25,17 @@ from organization.services import assign
 from tests.disclosures.dump import whole_database
 from tests.disclosures.letters import decided, drafted, edited, ward
 from tests.disclosures.steps import executed
-from tests.dispatches.desk import TODAY, approved, browser, choose, dispatch_of, has_left, office, submitted
+from tests.dispatches.desk import (
+    TODAY,
+    approved,
+    browser,
+    choose,
+    dispatch_of,
+    has_left,
+    office,
+    read_and_approve,
+    submitted,
+)
 from tests.home.dashboards import tasks
 from tests.incidents.pages import boxes
 from tests.organization.factories import DepartmentFactory, OrganFactory, UserFactory, person
@@ -81,10 +91,10 @@ def test_only_what_the_head_has_approved_goes_out(desk):
     assert Notice.objects.filter(user=desk.head).count() == 1
     for stranger in (desk.clerk, person(Role.HEAD), person(Role.AUDITOR)):
         with refused(NotPermitted):
-            approve_dispatch(dispatch, on=TODAY, actor=stranger)
+            read_and_approve(dispatch, on=TODAY, actor=stranger)
     with refused(OtherStage, "開いた後"):
         approve_dispatch(dispatch, seen="another page", on=TODAY, actor=desk.head)
-    approve_dispatch(dispatch, on=TODAY, actor=desk.head)
+    read_and_approve(dispatch, on=TODAY, actor=desk.head)
     assert lead(desk.letter).button.label == "通知書を発出"
     assert issue(desk.letter).sent_on == TODAY == notified_on(desk.letter)
 
@@ -127,9 +137,9 @@ def test_a_head_who_wrote_it_leaves_it_to_a_stand_in(desk):
     stand_in = assign(UserFactory(), desk.department, Role.HEAD, stands_in_for=head, actor=SYSTEM).user
     dispatch = submitted(letter, desk)
     with refused(NotApprover, "起案者"):
-        approve_dispatch(dispatch, on=TODAY, actor=head)
+        read_and_approve(dispatch, on=TODAY, actor=head)
     assert browser(stand_in).get(reverse("approve_dispatch", args=[dispatch.pk])).status_code == 200
-    assert "の代理" in approve_dispatch(dispatch, on=TODAY, actor=stand_in).approver
+    assert "の代理" in read_and_approve(dispatch, on=TODAY, actor=stand_in).approver
 
 
 def test_a_head_who_asks_for_the_approval_does_not_give_it(desk):
@@ -139,7 +149,7 @@ def test_a_head_who_asks_for_the_approval_does_not_give_it(desk):
     head = desk.clerk = User.objects.get(pk=desk.head.pk)
     dispatch = submitted(desk.letter, desk)
     with refused(NotApprover, "起案者"):
-        approve_dispatch(dispatch, on=TODAY, actor=head)
+        read_and_approve(dispatch, on=TODAY, actor=head)
 
 
 def test_the_head_reads_the_case_with_a_logged_look_and_returns_the_letter_from_home(desk):

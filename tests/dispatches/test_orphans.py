@@ -14,7 +14,7 @@ from dispatches.errors import OtherStage
 from dispatches.models import Dispatch
 from dispatches.services import orphans, upgrade
 from dispatches.services.afterwards import cancel_dispatch, correct_dispatch
-from dispatches.services.approvals import approve_dispatch, return_dispatch, submit_paper
+from dispatches.services.approvals import return_dispatch, submit_paper
 from history.signals import rows_written
 from history.writing import SYSTEM
 from incidents.cases.services.reporting import cancel_incident
@@ -27,7 +27,7 @@ from tests.councils.factories import TermFactory, meeting_of
 from tests.disclosures.letters import decided, drafted, edited, ward
 from tests.disclosures.pages import desk_form
 from tests.disclosures.standing import again, in_state
-from tests.dispatches.desk import TODAY, approved, browser, choose, dispatch_of, office, submitted
+from tests.dispatches.desk import TODAY, approved, browser, choose, dispatch_of, office, read_and_approve, submitted
 from tests.home.dashboards import tasks
 from tests.incidents import test_statements as statements
 from tests.organization.factories import DepartmentFactory, person
@@ -86,7 +86,7 @@ def test_the_draft_of_a_cancelled_decision_is_dropped_with_its_request_for_appro
     assert tasks(desk.head, "papers_to_approve") == []
     assert "取りやめました" in Notice.objects.filter(user=desk.clerk).get().text
     with refused(OtherStage):
-        approve_dispatch(dispatch, on=TODAY, actor=desk.head)
+        read_and_approve(dispatch, on=TODAY, actor=desk.head)
 
 
 def test_the_draft_of_a_correction_ends_with_the_paper_that_it_corrects(desk):

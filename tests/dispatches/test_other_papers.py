@@ -12,7 +12,6 @@ from dispatches.errors import NotApproved, NotApprover
 from dispatches.models import Dispatch, Mode
 from dispatches.services.afterwards import cancel_dispatch, correct_dispatch, record_return, record_sending
 from dispatches.services.approvals import (
-    approve_dispatch,
     record_approval,
     return_dispatch,
     submit_dispatch,
@@ -38,7 +37,17 @@ from tests.audits.factories import settled as settled_audit
 from tests.councils.factories import TermFactory, meeting_of
 from tests.councils.sittings import post_previewed, sitting, told
 from tests.disclosures.factories import received
-from tests.dispatches.desk import TODAY, approved, browser, choose, dispatch_of, groups, office, submitted
+from tests.dispatches.desk import (
+    TODAY,
+    approved,
+    browser,
+    choose,
+    dispatch_of,
+    groups,
+    office,
+    read_and_approve,
+    submitted,
+)
 from tests.home.dashboards import tasks
 from tests.incidents.pages import boxes
 from tests.incidents.test_statements import KNOWN, complete, drafted, issued
@@ -79,7 +88,7 @@ def test_a_prompt_report_may_go_first_and_is_approved_afterwards(desk):
     dispatch = dispatch_of(issued(desk.prompt))
     assert "事後決裁" in tasks(desk.head, "papers_to_approve")[0].detail
     submit_dispatch(return_dispatch(dispatch, reason="続報で補うこと", actor=desk.head), on=TODAY, actor=desk.clerk)
-    assert approve_dispatch(dispatch, on=TODAY, actor=desk.head).sent_on == KNOWN
+    assert read_and_approve(dispatch, on=TODAY, actor=desk.head).sent_on == KNOWN
 
 
 def test_where_approvals_are_recorded_that_of_a_prompt_report_stays_a_task(desk):
@@ -132,7 +141,7 @@ def test_an_audit_paper_is_approved_within_the_audit(desk):
     auditor, dispatch = person(Role.AUDITOR), submitted(paper, desk)
     for user, refusal in ((desk.head, NotPermitted), (concerned, NotApprover)):
         with refused(refusal):
-            approve_dispatch(dispatch, on=TODAY, actor=user)
+            read_and_approve(dispatch, on=TODAY, actor=user)
     with rolled_back():
         choose(Mode.RECORDED)
         with refused(ValidationError, "監査対象"):
@@ -168,7 +177,7 @@ def test_a_convocation_is_approved_as_typed_and_a_second_one_names_the_first(des
     typed = {"text": "資料は後日送付します。", "reply_by": str(TODAY + timedelta(10))}
     typed["previewed"] = secretary.get(url).context["previewed"]
     assert secretary.post(url, boxes(secretary, url) | typed | {"submit_for_approval": "1"}).status_code == 303
-    dispatch = approve_dispatch(Dispatch.objects.latest("pk"), on=TODAY, actor=desk.head)
+    dispatch = read_and_approve(Dispatch.objects.latest("pk"), on=TODAY, actor=desk.head)
     form = boxes(secretary, url) | {"has_seal": "", "allow_missing": ""}
     assert "内容が変わりました" in post_previewed(secretary, url, form | {"text": "別の文"}).text
     with rolled_back():
@@ -186,7 +195,7 @@ def test_a_convocation_is_approved_as_typed_and_a_second_one_names_the_first(des
         assert secretary.post(url, boxes(secretary, url) | {"submit_for_approval": "1"}).status_code == 303
         assert tasks(colleague, "meetings")[0].button != "再発出"
         assert tasks(colleague, "papers_to_send") == []
-        approve_dispatch(Dispatch.objects.latest("pk"), on=TODAY, actor=desk.head)
+        read_and_approve(Dispatch.objects.latest("pk"), on=TODAY, actor=desk.head)
         assert [one.button for one in tasks(colleague, "papers_to_send")] == ["発出"]
     choose(Mode.NONE)
     second = convene_meeting(meeting, actor=SYSTEM).convocation
@@ -202,7 +211,7 @@ def test_a_convocation_that_is_submitted_from_its_step_is_approved_as_its_page_o
     assert 'value="as_offered"' in secretary.get(meeting.get_absolute_url()).text
     assert secretary.post(url, AS_OFFERED)["Location"] == meeting.get_absolute_url()
     desk.department.store_as(SYSTEM, action="edit_organization", head_title="見本課長")
-    dispatch = approve_dispatch(Dispatch.objects.latest("pk"), on=TODAY, actor=desk.head)
+    dispatch = read_and_approve(Dispatch.objects.latest("pk"), on=TODAY, actor=desk.head)
     assert dispatch.approver == f"{desk.head.name}　見本課長"
     assert (
         post_previewed(secretary, url, boxes(secretary, url) | {"has_seal": "", "allow_missing": ""}).status_code == 303
@@ -223,7 +232,7 @@ def test_minutes_are_published_after_their_approval(desk):
     url = reverse("confirm_publication", args=[minutes.pk])
     assert url in clerk.get(minutes.get_absolute_url()).text
     assert clerk.post(url, AS_OFFERED)["Location"] == reverse("meeting_minutes", args=[minutes.meeting_id])
-    approve_dispatch(Dispatch.objects.latest("pk"), on=TODAY, actor=desk.head)
+    read_and_approve(Dispatch.objects.latest("pk"), on=TODAY, actor=desk.head)
     assert tasks(desk.clerk, "papers_to_send")[0].url == url
     assert tasks(desk.clerk, "papers_to_send")[0].verb == "書類を公開する"
     assert {"minutes", "papers_to_send"} & set(groups(person(Role.SECRETARIAT, desk.department))) == {"papers_to_send"}
@@ -240,7 +249,7 @@ def test_a_figure_that_changes_voids_the_approval_of_the_annual_report(desk):
     report = AnnualReport.objects.of_year(2024)
     dispatch = submit_paper("annual-report", report, options={"remark": "注記"}, on=TODAY, actor=desk.clerk)
     assert browser(desk.head).get(dispatch.get_absolute_url()).status_code == 200
-    approve_dispatch(dispatch, on=TODAY, actor=desk.head)
+    read_and_approve(dispatch, on=TODAY, actor=desk.head)
     with refused(NotApproved, "変わりました"):
         issue("別の注記")
     with rolled_back():

@@ -25,7 +25,7 @@ from disclosures.requesters.services.people import edit_requester, person_of
 from dispatches.errors import NotApproved
 from dispatches.models import Mode
 from dispatches.services.afterwards import correct_dispatch
-from dispatches.services.approvals import approve_dispatch, lapse_changed
+from dispatches.services.approvals import lapse_changed
 from history.errors import DomainError
 from history.facts import Fact, FactsChanged, changes, snapshot
 from history.writing import SYSTEM
@@ -37,7 +37,17 @@ from tests.disclosures.dump import whole_database
 from tests.disclosures.factories import received
 from tests.disclosures.letters import asked, decided, drafted, edited, on_the_way, text, ward
 from tests.disclosures.pages import desk_form
-from tests.dispatches.desk import TODAY, approved, browser, choose, dispatch_of, has_left, office, submitted
+from tests.dispatches.desk import (
+    TODAY,
+    approved,
+    browser,
+    choose,
+    dispatch_of,
+    has_left,
+    office,
+    read_and_approve,
+    submitted,
+)
 from tests.ending import end_transaction
 from tests.home.dashboards import tasks
 from tests.incidents.pages import boxes
@@ -114,7 +124,7 @@ def test_a_letter_that_differs_is_neither_submitted_nor_approved_nor_issued(desk
     dispatch = submitted(desk.letter, desk)
     moved(desk.letter.case, name="見本　改姓")
     with refused(FactsChanged, "宛先の氏名"):
-        approve_dispatch(dispatch, on=TODAY, actor=desk.head)
+        read_and_approve(dispatch, on=TODAY, actor=desk.head)
     with refused(FactsChanged, "宛先の氏名"):
         submitted(desk.letter, desk)
     choose(Mode.NONE)
@@ -293,7 +303,7 @@ def test_a_letter_is_dated_at_its_issue_and_its_periods_follow_without_a_second_
     first = desk.letter.paper_day
     day, offer = first + 3 * DAY, "・事務所で実施できる日　{}から{}まで"
     letter = edited(desk.letter, execution=offer.format(format_date(first), format_date(first + 9 * DAY)))
-    approve_dispatch(submitted(letter, desk, first), on=day, actor=desk.head)
+    read_and_approve(submitted(letter, desk, first), on=day, actor=desk.head)
     with refused(DomainError, "合わなくなります"):
         issue(letter, on=first + 10 * DAY)
     with rolled_back():

@@ -10,12 +10,11 @@ from lxml import html
 
 from common.wareki import format_date
 from dispatches.models import Dispatch, Mode
-from dispatches.services.approvals import approve_dispatch
 from organization.models import Role
 from tests.councils.factories import TermFactory, meeting_of
 from tests.disclosures.letters import decided, drafted, edited, ward
 from tests.disclosures.pages import desk_form
-from tests.dispatches.desk import TODAY, approved, browser, choose, dispatch_of, office
+from tests.dispatches.desk import TODAY, approved, browser, choose, dispatch_of, office, read_and_approve
 from tests.home.dashboards import tasks
 from tests.organization.factories import person
 from tests.printing.papers import fold, text_of
@@ -126,7 +125,7 @@ def test_the_tag_takes_a_notice_through_its_steps_and_returns_to_its_page(desk):
 
     press_only_button("決裁依頼")
     assert not shown().xpath("//button")
-    approve_dispatch(Dispatch.objects.latest("pk"), on=TODAY, actor=desk.head)
+    read_and_approve(Dispatch.objects.latest("pk"), on=TODAY, actor=desk.head)
     press_only_button("発出して印刷")
     assert shown().xpath("//a/@href") == [reverse("print_convocation", args=[meeting.pk])]
     press_only_button("送付を登録", way="mail")

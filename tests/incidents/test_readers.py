@@ -3,13 +3,14 @@
 import pytest
 from django.urls import reverse
 
-from dispatches.services.approvals import approve_dispatch, return_dispatch
+from dispatches.services.approvals import return_dispatch
 from history.writing import SYSTEM
 from incidents.cases.services.reporting import cancel_incident
 from incidents.models import Incident, StatementKind
 from notices.models import Notice
 from organization.models import Assignment, Role
 from tests.dispatches import desk as approval
+from tests.dispatches.desk import read_and_approve
 from tests.incidents.factories import answered, known
 from tests.incidents.pages import boxes
 from tests.incidents.test_audiences import FACTS, FINAL, LETTER, RELEASE, record_call, submit
@@ -81,7 +82,7 @@ def test_after_a_staff_move_the_successor_hears_of_the_approval_and_of_the_forme
     Assignment.objects.get(user=desk.clerk).store_as(SYSTEM, action="edit_organization", valid_to=TODAY)
     successor = person(Role.OFFICE, desk.department)
     assert hint in people[1].get(reverse("approve_dispatch", args=[dispatch.pk])).text
-    approve_dispatch(dispatch, on=TODAY, actor=desk.head)
+    read_and_approve(dispatch, on=TODAY, actor=desk.head)
     for route in ("issue_statement", "copy_statement", "view_statement"):
         assert hint in people[0].get(page(route, final)).text
     assert hint in people[0].get(incident.get_absolute_url(), {"paper": final.pk}).text

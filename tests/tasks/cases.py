@@ -14,7 +14,6 @@ from disclosures.cases.services.closing import close_request
 from disclosures.decisions.services.deciding import notify_outcome
 from disclosures.models import Ruling
 from dispatches.models import ApprovalPolicy
-from dispatches.services import approvals
 from history.writing import SYSTEM
 from incidents.cases.services.reporting import close_incident
 from incidents.models import StatementKind
@@ -34,7 +33,7 @@ from reports.services.errata import publish_errata
 from reports.visits.services import add_visit_finding
 from tests.assessments import factories as works
 from tests.disclosures import standing
-from tests.dispatches.desk import dispatch_of
+from tests.dispatches.desk import dispatch_of, read_and_approve
 from tests.file_register import factories as files
 from tests.incidents import factories as cases
 from tests.organization.factories import person
@@ -379,7 +378,7 @@ improved = start(audits.settled)(audits.report_improvement)
 
 @start(audits.submitted)
 def paper_approved(w):
-    approvals.approve_dispatch(dispatch_of(w.paper), on=DAY, actor=w.auditor)
+    read_and_approve(dispatch_of(w.paper), on=DAY, actor=w.auditor)
 
 
 @start(nothing)

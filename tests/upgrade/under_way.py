@@ -30,7 +30,7 @@ from disclosures.letters.services import issue_letter
 from disclosures.letters.waiting import EXECUTION
 from disclosures.models import LetterKind, OutcomeKind, Ruling
 from dispatches.models import Way
-from dispatches.services.approvals import approve_dispatch, return_dispatch, submit_paper
+from dispatches.services.approvals import approve_dispatch, bundle_digest, return_dispatch, submit_paper
 from dispatches.services.issues import Particulars
 from file_register.interview.cells import AnswerSheet
 from file_register.interview.comment_services import reply_to_comment
@@ -410,7 +410,7 @@ def merged_activity():
 
 def notified_before_execution():
     case, _, dispatch = awaiting_approval("見本第106号")
-    approve_dispatch(dispatch, on=TODAY, actor=user("kokai-kacho"))
+    approve_dispatch(dispatch, seen=bundle_digest(dispatch), on=TODAY, actor=user("kokai-kacho"))
     letter = case.letters.get()
     posted = Particulars(sent_on=TODAY, way=Way.LETTER)
     issue_letter(letter, lock=letter.lock, on=TODAY, particulars=posted, actor=user("kokai-tanto"))
@@ -432,7 +432,7 @@ def assessment_with(upload, name):
 
 def approved_notice(number, wished_method="copy", postage=None):
     case, _, dispatch = awaiting_approval(number, wished_method, postage)
-    approve_dispatch(dispatch, on=TODAY, actor=user("kokai-kacho"))
+    approve_dispatch(dispatch, seen=bundle_digest(dispatch), on=TODAY, actor=user("kokai-kacho"))
     return case.letters.get()
 
 
@@ -580,7 +580,7 @@ def completed_statement(kind, law="", number=None, title=APOLOGIZED):
 def approved_statement(kind, number, law="act", title=APOLOGIZED):
     row = completed_statement(kind, law, number, title)
     dispatch = submit_paper(row.PAPER_KIND, row, on=TODAY, actor=user("kokai-tanto"))
-    approve_dispatch(dispatch, on=TODAY, actor=user("kokai-kacho"))
+    approve_dispatch(dispatch, seen=bundle_digest(dispatch), on=TODAY, actor=user("kokai-kacho"))
     row.refresh_from_db()
     return row
 

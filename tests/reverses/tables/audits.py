@@ -9,7 +9,7 @@ from common import fiscal_year
 from dispatches.services import approvals
 from printing.prose.filling import TO_FILL
 from tests.audits import factories
-from tests.dispatches.desk import choose, dispatch_of
+from tests.dispatches.desk import choose, dispatch_of, read_and_approve
 from tests.records.factories import token
 from tests.reverses.pairs import REASON, Pair, in_turn, start
 from tests.reverses.remains import returned
@@ -179,7 +179,7 @@ PAIRS = [
     Pair(
         "approve_dispatch",
         submitted,
-        lambda w: approvals.approve_dispatch(dispatch_of(w.paper), on=DAY, actor=w.auditor),
+        lambda w: read_and_approve(dispatch_of(w.paper), on=DAY, actor=w.auditor),
         in_turn(give_back, submit),
     ),
 ]

@@ -13,7 +13,6 @@ from councils.agenda import agenda
 from councils.keeping import PAPERS
 from councils.meetings.locks import lock_meeting, locked_meeting
 from councils.models import AgendaItem, Distribution, Meeting, MeetingAttachment, MeetingPaper
-from councils.papers.packet_contents import contents_digest
 from councils.papers.readiness import distribution_obstacles, outdated_contents
 from files import services as files
 from files.models import StoredFile
@@ -180,15 +179,15 @@ def distribute(
     meeting: Meeting,
     content: bytes,
     *,
+    source_digest: str,
     actor: Actor,
     paper: MeetingPaper | None = None,
     note: str = "",
-    source_digest: str = "",
     is_sent: bool = True,
 ) -> Distribution:
     """配布: what the members got, the PDF itself with its digest; `paper` None: the whole packet.
 
-    `source_digest`: the `contents_digest` from before the packet was printed; else that of now.
+    `source_digest`: the `contents_digest` from before the packet was printed; empty for one paper.
     Raises NotDistributable while a paper is missing or a draft.
     """
     rules.require(actor, "distribute_papers", meeting)
@@ -201,7 +200,7 @@ def distribute(
         distributed_on=timezone.localdate() if is_sent else None,
         pages=pages_of(content),
         note=note,
-        source_digest="" if paper else source_digest or contents_digest(meeting),
+        source_digest=source_digest,
     )
     return row.store_as(actor, action="distribute_papers")
 

@@ -12,6 +12,7 @@ from councils.agenda.services.matters import bring_matter
 from councils.meetings.services.outcomes import record_outcome
 from councils.models import MeetingStatus, Result
 from councils.papers.packet import print_packet
+from councils.papers.packet_contents import contents_digest
 from councils.papers.services import NotDistributable, distribute, require_distributable
 from history.errors import DomainError
 from history.writing import SYSTEM
@@ -106,7 +107,12 @@ def test_the_list_follows_the_facts_until_the_packet_is_settled(meeting):
     text = packet_text(meeting)
     assert "後から登録した業務" in text
     assert "給付金の業務" not in text
-    distribute(meeting, print_packet(meeting, timezone.localdate(), False), actor=SYSTEM)
+    distribute(
+        meeting,
+        print_packet(meeting, timezone.localdate(), False),
+        source_digest=contents_digest(meeting),
+        actor=SYSTEM,
+    )
     registered_activity(on=date(2024, 1, 11), name="確定後の業務")
     require_distributable(meeting)
 

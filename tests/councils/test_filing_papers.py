@@ -15,7 +15,7 @@ from councils.papers.dates import in_paper_style
 from councils.papers.filing_summary import summary_text
 from councils.papers.filings import add_filing_papers
 from councils.papers.packet import print_packet
-from councils.papers.packet_contents import is_outdated
+from councils.papers.packet_contents import contents_digest, is_outdated
 from councils.papers.services import distribute
 from history.writing import SYSTEM
 from notices.models import Notice
@@ -170,7 +170,7 @@ def test_the_department_adds_to_the_paper_until_the_packet_is_settled(meeting, c
     assert client.post(url, {"addition": "試行は済んでいる。", "lock": 0}).status_code == 303
     assert "補足試行は済んでいる。" in pages(meeting)[1]
 
-    made = distribute(meeting, packet(meeting), actor=SYSTEM)
+    made = distribute(meeting, packet(meeting), source_digest=contents_digest(meeting), actor=SYSTEM)
     assert url not in client.get(proposal.get_absolute_url()).text
     refusal = client.post(url, {"addition": "遅れた文", "lock": 1}).text
     assert "資料一式が確定している" in refusal

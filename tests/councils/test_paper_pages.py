@@ -169,7 +169,7 @@ def test_what_was_distributed_stays_when_the_paper_changes(secretary, meeting):
     sent = content_of(row.file)
     assert (row.pages, row.note, "はじめの本文" in "".join(pages_of(sent))) == (2, "事前送付", True)
     with rolled_back():
-        later = distribute(meeting, sent, paper=paper, actor=SYSTEM)
+        later = distribute(meeting, sent, paper=paper, source_digest="", actor=SYSTEM)
         links = secretary.get(page("view_agenda", meeting)).context["packet"].step.links
         assert [link.url for link in links] == [reverse("download_file", args=[one.file_id]) for one in (row, later)]
     form = secretary.get(page("edit_meeting_paper", paper)).context["form"]

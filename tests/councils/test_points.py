@@ -18,6 +18,7 @@ from councils.meetings.services.outcomes import carry_over, settle_items, undo_o
 from councils.models import AgendaItem, BlockKind, Consultation, CouncilLetter, LetterKind, Method, Result
 from councils.papers.filings import add_filing_papers
 from councils.papers.packet import print_packet
+from councils.papers.packet_contents import contents_digest
 from councils.papers.services import add_paper, distribute
 from dispatches.models import Dispatch, Way
 from dispatches.services.afterwards import record_sending, revoke_sending
@@ -203,7 +204,7 @@ def test_the_letter_follows_its_paper_in_the_packet_and_is_sent_with_it(item):
     dispatch = Dispatch.objects.get(kind=letter.PAPER_KIND)
     if dispatch.sent_on:
         revoke_sending(dispatch, reason="誤りのため", on=today, actor=SYSTEM)
-    packet = distribute(item.meeting, content, actor=SYSTEM, is_sent=False)
+    packet = distribute(item.meeting, content, source_digest=contents_digest(item.meeting), actor=SYSTEM, is_sent=False)
     tomorrow, secretary = today + timedelta(days=1), person(Role.SECRETARIAT)
     for day in (today, tomorrow, None):
         record_distribution(packet, distributed_on=day, on=tomorrow, actor=secretary)

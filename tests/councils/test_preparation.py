@@ -12,6 +12,7 @@ from councils.agenda.services.agenda import add_block, add_item
 from councils.meetings.services.convening import convene_meeting
 from councils.meetings.services.outcomes import record_outcome
 from councils.models import Distribution, LetterKind, Result, Subject
+from councils.papers.packet_contents import contents_digest
 from councils.papers.services import add_paper, distribute
 from dispatches.models import Dispatch
 from dispatches.services.issues import Particulars
@@ -157,7 +158,7 @@ def test_papers_are_renumbered_along_the_agenda_until_one_has_been_sent(meeting,
     other_tab = visitor.open(page.url)
     assert "次第の順に変更" not in press(visitor, page, "資料番号を次第の順に変更").response.text
     assert [meeting.papers.get(pk=paper.pk).label for paper in papers] == ["資料1", "資料2", "資料2-1", "資料3"]
-    distribute(meeting, pdf(), actor=SYSTEM)
+    distribute(meeting, pdf(), source_digest=contents_digest(meeting), actor=SYSTEM)
     assert "振り直せません" in press(visitor, other_tab, "資料番号を次第の順に変更").response.text
 
 

@@ -13,7 +13,7 @@ from councils.meetings.notices import agenda_difference
 from councils.meetings.services.convening import convene_meeting
 from councils.meetings.services.outcomes import settle_items
 from councils.models import Convocation, Distribution, Meeting
-from councils.papers.packet_contents import OUTDATED, is_outdated
+from councils.papers.packet_contents import OUTDATED, contents_digest, is_outdated
 from councils.papers.services import add_paper, distribute, number_file_papers
 from dispatches.services.issues import Particulars
 from history.writing import SYSTEM
@@ -99,7 +99,7 @@ def test_the_packet_is_out_of_date_after_each_change_of_what_it_prints_but_not_a
         (meeting, "place"), (item, "title"), (numbered, "title"), (paper.sections.first(), "text"),
         (attached, "text"), (record, "purpose"),
     ]:  # fmt: skip
-        made = distribute(meeting, pdf(), actor=SYSTEM)
+        made = distribute(meeting, pdf(), source_digest=contents_digest(meeting), actor=SYSTEM)
         row.refresh_from_db()
         row.save_as(SYSTEM, action="edit_meeting")
         assert not is_outdated(made), row
@@ -110,7 +110,7 @@ def test_the_packet_is_out_of_date_after_each_change_of_what_it_prints_but_not_a
     assert (step.done, step.note, step.button.label) == (False, OUTDATED, "資料一式を再作成")
     assert OUTDATED in secretary.get(reverse("meeting_papers", args=[meeting.pk])).text
 
-    made = distribute(meeting, pdf(), actor=SYSTEM)
+    made = distribute(meeting, pdf(), source_digest=contents_digest(meeting), actor=SYSTEM)
     settle_items(meeting, [item], result="approved", method="none", actor=SYSTEM)
     assert shown(secretary, meeting)["packet"].step.done
     asked(meeting)
@@ -179,11 +179,8 @@ def test_an_unsent_notice_of_a_moved_meeting_is_not_offered_for_sending(secretar
 def test_a_prepared_meeting_is_a_wait_until_its_agenda_changes(secretary, staff, coming):
     item = asked(coming)
     add_paper(item, title="見本", text="１ 概要", is_ready=True, actor=SYSTEM)
-    distribute(
-        convene_meeting(coming, particulars=Particulars(sent_on=timezone.localdate(), way="letter"), actor=SYSTEM),
-        pdf(),
-        actor=SYSTEM,
-    )
+    meeting = convene_meeting(coming, particulars=Particulars(sent_on=timezone.localdate(), way="letter"), actor=SYSTEM)
+    distribute(meeting, pdf(), source_digest=contents_digest(meeting), actor=SYSTEM)
     assert not tasks(staff, "meetings")[0].is_awaited  # its 諮問書 is missing
     coming.body.store_as(SYSTEM, action="edit_reference", omits_letters=True)
     assert tasks(staff, "meetings")[0].is_awaited

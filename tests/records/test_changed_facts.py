@@ -13,6 +13,7 @@ from common.countdown import Countdown
 from common.wareki import PartialDate
 from councils.agenda.services.agenda import put_on_agenda
 from councils.models import BlockKind
+from councils.papers.packet_contents import contents_digest
 from councils.papers.services import NotDistributable, distribute, require_distributable
 from history.facts import FactsChanged
 from history.writing import SYSTEM
@@ -346,7 +347,7 @@ def test_no_packet_is_made_from_a_sheet_that_differs(ward, client):
     proposal = settling.accept_proposal(proposal, routes={fresh(sheet): Route.REPORT}, actor=ward.office)
     meeting = meeting_of(TermFactory(), held_on=TODAY + timedelta(days=9))
     put_on_agenda(meeting, proposal, kind=BlockKind.REPORT, actor=SYSTEM)
-    distribute(meeting, blank_pdf(), note="", actor=SYSTEM)
+    distribute(meeting, blank_pdf(), note="", source_digest=contents_digest(meeting), actor=SYSTEM)
     merge(ward)
     with pytest.raises(NotDistributable, match="委託先の名称"):
         require_distributable(meeting)

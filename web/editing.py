@@ -253,7 +253,7 @@ class FormStep(ServiceStep, FormMixin):
 
     def has_own_lock(self) -> bool:
         """Whether the page has sent a lock or a version of what the step writes, which is then checked alone."""
-        has_version_field = any(name.endswith(_VERSIONS) for name in self.request.POST)
+        has_version_field = any(_is_version_field(name) for name in self.request.POST)
         return has_version_field or page_versions.is_required(self.request, self.route)
 
     def guarded_columns(self, form: BaseForm) -> overwrites.IsGuarded:
@@ -304,7 +304,7 @@ class FormStep(ServiceStep, FormMixin):
         form = self.get_form()
         form.data = self.request.POST.copy()
         for name in form.fields.keys() & form.initial.keys():
-            if name.endswith(_VERSIONS) and form[name].is_hidden:
+            if _is_version_field(name) and form[name].is_hidden:
                 form.data[name] = form.initial[name]
         form.is_valid()
         return form
@@ -367,7 +367,12 @@ class ServiceFormView(FormStep, ServiceView, generic.FormView):
         return answer_form(self.request, self.get_template_names()[0], context, invalid=invalid)
 
 
+def _is_version_field(name: str) -> bool:
+    """By the last word of its name: `agenda_lock` is one, and `block` is not."""
+    return name.replace("-", "_").rpartition("_")[2] in _VERSIONS
+
+
 _RENEWED = {"csrfmiddlewaretoken", page_tokens.FIELD, page_versions.FIELD}
-_VERSIONS = ("lock", "version", "seen")  # how the names of a form's own version fields end
+_VERSIONS = ("lock", "version", "seen")  # the last words in the names of a form's own version fields
 _BOOKKEEPING = ("lock", "digest", "position")  # how the names of columns end that follow from any save
 _OPTIONAL = {"initial", "prefix", "files"}  # left out when empty: some forms set their own

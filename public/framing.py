@@ -4,6 +4,8 @@ import logging
 from collections.abc import Callable
 from contextvars import ContextVar
 from functools import wraps
+from hashlib import sha256
+from io import BytesIO
 from typing import Any
 
 from django.contrib.auth.decorators import login_not_required
@@ -19,7 +21,6 @@ from django.views.decorators.http import conditional_page, require_safe
 from common.paging import ListPage, page_of
 from files.kinds import MEDIA_TYPES, FileType
 from files.models import StoredFile
-from files.services import open_content
 from history.errors import DomainError
 from public import setting
 from public.registers import open_today
@@ -94,11 +95,14 @@ def answer_csv(content: bytes, name: str) -> HttpResponse:
 
 
 def stored_download(stored: StoredFile, name: str) -> FileResponse:
-    """Send an upload under a name of its own, piece by piece."""
+    """Send an upload under a name of its own, and without its document properties."""
+    from files.gate.properties import without_properties  # it loads the PDF library
+
+    content = without_properties(stored)
     return FileResponse(
-        open_content(stored),
+        BytesIO(content),
         as_attachment=True,
         filename=name,
         content_type=MEDIA_TYPES[FileType(stored.type)],
-        headers={"ETag": f'"{stored.digest}"'},
+        headers={"ETag": f'"{sha256(content).hexdigest()}"'},
     )

@@ -113,10 +113,13 @@ def packet_files(rows):
 
 
 def public_sheet(rows):
-    """Reads the status, and whether a visitor downloads the file that was uploaded."""
+    """Reads the status, and whether a visitor downloads the cells that were uploaded."""
+    from tests.files.gate.uploads import shown
+
     assessment = rows.get()
     response = visitor().get(reverse("public_assessment_file", args=[assessment.sheets.get().pk, "xlsx"]))
-    return [assessment.status, response.getvalue() == (OUTSIDE / "assessment-hidden-sheet.xlsx").read_bytes()]
+    uploaded = (OUTSIDE / "assessment-hidden-sheet.xlsx").read_bytes()
+    return [assessment.status, shown(response.getvalue()) == shown(uploaded)]
 
 
 def imported_user(rows):
@@ -151,10 +154,13 @@ def gate_decision(rows):
 
 
 def public_workbook(rows):
-    """Reads whether a visitor downloads the bytes that were stored."""
+    """Reads whether a visitor downloads the cells that were stored."""
+    from files.services import content_of
+    from tests.files.gate.uploads import shown
+
     sheet = rows.get().sheets.get()
     response = visitor().get(reverse("public_assessment_file", args=[sheet.pk, "xlsx"]))
-    return sha256(response.getvalue()).hexdigest() == sheet.file.digest
+    return shown(response.getvalue()) == shown(content_of(sheet.file))
 
 
 def periods(rows):

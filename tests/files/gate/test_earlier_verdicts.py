@@ -7,16 +7,17 @@ from assessments.services.public_entries import show_assessment
 from councils.letters.services.publication import withhold_opinion
 from files.gate import services as gate
 from files.gate.models import EDITION
+from files.gate.properties import without_properties
 from files.gate.queries import clean_keys, known_inspection
 from files.models import ExposureReview, FileInspection, StoredFile
-from files.services import content_of, store
+from files.services import store
 from history.writing import SYSTEM
 from organization.models import Role
 from tests.councils import letters
 from tests.councils.sittings import sitting
 from tests.files.gate.test_exposures import run_review
 from tests.files.gate.test_ways_out import BLACKED_OUT, assessment_with, download, open_meeting, uploaded_paper
-from tests.files.gate.uploads import distributed_without_gate, outside
+from tests.files.gate.uploads import distributed_without_gate, outside, shown
 from tests.home.dashboards import tasks
 from tests.organization.factories import person
 from tests.seeds import seed_layouts
@@ -83,7 +84,10 @@ def test_a_published_file_stays_as_it_was_unless_it_can_never_pass(name, verdict
         earlier_verdict(sheet.file, **verdict)
     run_review()
     response = download(sheet)
-    assert (response.status_code, response.getvalue() == outside(name)) == (status, status == 200)
+    assert response.status_code == status
+    if status == 200:
+        assert shown(response.getvalue()) == shown(outside(name))
+        assert not known_inspection(sheet.file).uses_copy
 
 
 def test_a_clean_verdict_on_a_workbook_is_not_trusted_for_a_new_publication(office):
@@ -137,7 +141,7 @@ def test_copies_are_made_again_and_the_task_names_what_has_left_in_them(office):
     handlings = [(row.clearance, row.interim) for row in map(known_inspection, uploads)]
     assert handlings == [("copy", ""), ("", ""), ("", "copy"), ("", "copy")]
     assert not StoredFile.objects.filter(pk__in=[copy.pk for copy in copies], discarded_at=None).exists()
-    assert download(sheet).getvalue() == content_of(known_inspection(sheet.file).copy)
+    assert download(sheet).getvalue() == without_properties(known_inspection(sheet.file).copy)
     listed = [line["file"] for line in ExposureReview.objects.get(is_open=True).exposures]
     assert (sorted(listed), len(tasks(office, "exposures"))) == ([uploads[0].pk, uploads[1].pk, sheet.file_id], 1)
     assert run_review() == 0

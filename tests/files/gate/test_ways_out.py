@@ -39,7 +39,7 @@ from tests.councils import letters as council_letters
 from tests.councils.sittings import sitting, told
 from tests.files.conftest import pdf
 from tests.files.gate.test_workbooks import workbook
-from tests.files.gate.uploads import BOX, SECRET, annotation, look_alike, outside, page_with, pictures, unpacked
+from tests.files.gate.uploads import BOX, SECRET, annotation, look_alike, outside, page_with, pictures, shown, unpacked
 from tests.home.dashboards import tasks
 from tests.organization.factories import DepartmentFactory, person
 from tests.printing.papers import text_of
@@ -229,7 +229,7 @@ def test_a_hidden_sheet_is_named_before_publication_and_passes_on_record(office)
     recorded = FileInspection.history.latest("history_id")
     assert (recorded.actor_name, recorded.grounds) == (office.name, "選択肢の一覧")
     client.post(show, {"is_shown": "on"})
-    assert (download(sheet).getvalue(), tasks(office, "public_assessments")) == (content, [])
+    assert (shown(download(sheet).getvalue()), tasks(office, "public_assessments")) == (shown(content), [])
 
     client.post(clear, {"clearance": "hold"})
     assert (download(sheet).status_code, len(tasks(office, "public_assessments"))) == (404, 1)

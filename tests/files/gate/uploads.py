@@ -3,6 +3,7 @@
 import subprocess
 from io import BytesIO
 from pathlib import Path
+from zipfile import ZipFile
 
 import pikepdf
 from django.utils import timezone
@@ -20,6 +21,7 @@ PLACE = [66, 694, 191, 716]
 SECRET = "BT /F 14 Tf 70 700 Td (Himitsu) Tj ET"
 HEADING = "BT /F 14 Tf 70 730 Td (Notice) Tj ET"
 BOX = "0 g 66 694 125 22 re f"
+CELL_PARTS = ("xl/worksheets/", "xl/sharedStrings")
 
 
 def outside(name):
@@ -94,6 +96,14 @@ def unpacked(content):
             object_stream_mode=pikepdf.ObjectStreamMode.disable,
         )
     return output.getvalue()
+
+
+def shown(content):
+    """Return the pictures of a PDF's pages, or a workbook's sheets and texts as they are stored."""
+    if content.startswith(b"%PDF"):
+        return pictures(content)
+    with ZipFile(BytesIO(content)) as archive:
+        return {name: archive.read(name) for name in archive.namelist() if name.startswith(CELL_PARTS)}
 
 
 def distributed_without_gate(meeting, paper=None):

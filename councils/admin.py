@@ -3,8 +3,8 @@
 from django.contrib import admin
 from django.db.models import Q, QuerySet
 
-from councils import confidentiality
 from councils.meetings.views.meetings import MeetingListView
+from councils.minutes import confidentiality
 from councils.models import AgendaItem, Appointment, Meeting, Member, Minutes
 from incidents.models import Incident
 from organization.admin_filters import SectionFilter

@@ -6,7 +6,7 @@ from dataclasses import replace
 from datetime import date
 from typing import Any
 
-from councils import confidentiality
+from councils.minutes import confidentiality
 from councils.models import AgendaItem, Meeting, MeetingPaper, Minutes, MinutesStatus, Outcome, Utterance
 from organization import rules
 from organization.models import User

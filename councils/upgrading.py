@@ -5,8 +5,7 @@ from typing import Any
 from django.db import DEFAULT_DB_ALIAS
 
 from common import newer
-from councils import confidentiality
-from councils.minutes import search_minutes
+from councils.minutes import confidentiality, search_minutes
 from councils.models import AgendaItem, MeetingPaper
 from councils.search import BEFORE_THE_COUNCIL, KIND
 from search import writing

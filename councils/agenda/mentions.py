@@ -6,7 +6,7 @@ from django.db.models import Exists, OuterRef, Q, QuerySet
 from django.template.loader import render_to_string
 from django.utils.safestring import SafeString, mark_safe
 
-from councils import confidentiality
+from councils.minutes import confidentiality
 from councils.models import AgendaItem, CouncilLetter, FollowUp, FollowUpStatus, LetterKind, MeetingStatus, Outcome
 from councils.papers import filings
 from councils.papers.readiness import UNDER_WAY

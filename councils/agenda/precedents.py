@@ -3,7 +3,7 @@
 from collections import defaultdict
 from dataclasses import dataclass, field
 
-from councils import confidentiality
+from councils.minutes import confidentiality
 from councils.models import AgendaItem, BlockKind, MinutesStatus, Outcome, Utterance
 from councils.search import BEFORE_THE_COUNCIL, voted_together
 from organization.models import User

@@ -11,7 +11,6 @@ from django.utils.functional import cached_property
 from django.views.decorators.http import require_GET
 
 from common.text import row_number
-from councils import confidentiality
 from councils.follow_ups import services
 from councils.follow_ups.forms import AnswerForm, CreateFollowUpForm, DropForm, EditFollowUpForm, ReportForm
 from councils.letters.drafting import departments_of
@@ -19,6 +18,7 @@ from councils.letters.queries import with_conditions
 from councils.meetings.views.steps import (
     MeetingFormView,
 )
+from councils.minutes import confidentiality
 from councils.models import CouncilLetter, FollowUp, FollowUpKind, FollowUpStatus, Utterance
 from organization import rules
 from organization.department_names import full_name_of

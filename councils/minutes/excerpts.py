@@ -3,7 +3,7 @@
 from django.utils import timezone
 from django.utils.safestring import SafeString
 
-from councils import confidentiality
+from councils.minutes import confidentiality
 from councils.minutes import sheets as minutes_sheet
 from councils.minutes.arrangement import arranged
 from councils.models import Minutes

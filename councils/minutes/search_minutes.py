@@ -7,8 +7,7 @@ from typing import Any
 
 from django.db.models import QuerySet
 
-from councils import confidentiality
-from councils.minutes import editions
+from councils.minutes import confidentiality, editions
 from councils.minutes.sheets import public_said
 from councils.models import AgendaItem, Meeting, Minutes, MinutesStatus, Utterance
 from councils.models.minutes import LineKind

@@ -10,8 +10,8 @@ from django.template.loader import render_to_string
 from django.views.decorators.http import require_GET
 
 from common.paging import ListPage
-from councils import confidentiality
 from councils.agenda.precedents import similar_to
+from councils.minutes import confidentiality
 from councils.models import AgendaItem, MeetingStatus, Result, Subject
 from councils.search import BEFORE_THE_COUNCIL, KIND
 from organization import rules

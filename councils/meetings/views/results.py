@@ -5,13 +5,13 @@ from django.shortcuts import render
 from django.views.decorators.http import require_GET
 
 from common.repeated_reads import shares_reads
-from councils import confidentiality
 from councils.letters import queries
 from councils.meetings.letter_cells import letter_cells
 from councils.meetings.sections import RESULTS
 from councils.meetings.views.frame import MeetingPage, Roster
 from councils.meetings.views.running import Row
 from councils.meetings.views.steps import find_meeting
+from councils.minutes import confidentiality
 from councils.models import LetterKind, Meeting
 from organization.http import SignedInRequest
 from web.steps import current

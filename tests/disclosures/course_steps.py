@@ -244,7 +244,7 @@ class RequestSteps(Sending, Course):
     def execute_disclosure(self, outcome, documents):
         rows = list(outcome.documents.standing())
         chosen = {"all": rows, "first": rows[:1], "last": rows[-1:]}[documents]
-        executed(outcome, executed_on=self.day, documents=chosen, **self.by)
+        executed(outcome, executed_on=self.day, documents=chosen, despite_appeal=True, **self.by)
 
     @step(standing("executions"), lambda row: not row.paid_on, weight=3)
     def pay_fee(self, execution):

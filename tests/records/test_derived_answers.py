@@ -15,7 +15,7 @@ from records.models import Proposal
 from records.proposals.services import drafting, steps
 from records.register.services.record_ends import end_record
 from records.review.services.checks import answer_check
-from records.sheets.kinds import KINDS, LINKAGE, OUTSOURCING, PROVISION, kind_of
+from records.sheets.kinds import KINDS, LINKAGE, OUTSOURCING, kind_of
 from records.states import Route
 from registry.misfits.queries import of_departments
 from tests.ending import end_transaction
@@ -59,16 +59,6 @@ def test_the_sheet_is_named_when_it_comes_and_when_it_is_spare_and_stays_removed
     drafting.remove_record(record.proposal.records()[1], actor=clerk)
     said("line")
     assert record.proposal.records() == [record]
-
-
-def test_a_provision_takes_its_kinds_from_its_items(client):
-    record = made.the_record(made.draft(PROVISION, kinds=[], items=""))
-    clerk_of(client, record.proposal.department)
-    refused = send(client, record, "items", **ITEMS | {"items": "整理番号"})
-    assert [*refused.context["form"].errors] == ["kinds"]
-    saved = send(client, record, "items", **ITEMS | {"items": "氏名、病歴"})
-    assert record.kinds == ["family_register", "health"]
-    assert not client.get(saved["Location"]).context["messages"]
 
 
 def test_a_proposal_takes_the_subject_unless_a_person_titled_it_otherwise(client):

@@ -34,7 +34,7 @@ from tests.records.factories import (
     the_record,
 )
 from tests.records.test_comments import signed_in
-from tests.registry.factories import STARTS, activity_draft, form_data, registered_activity
+from tests.registry.factories import STARTS, VALUES, activity_draft, form_data, registered_activity
 from tests.writes import refused
 from web.steps import current
 
@@ -50,7 +50,9 @@ def button(client, proposal):
 def start(client, url, proposal, name):
     typed = form_data(name=name, department=proposal.department_id)
     assert client.post(url, served(client.get(url)) | typed).status_code == 303
-    return ActivityVersion.objects.latest("pk")
+    version = ActivityVersion.objects.latest("pk")
+    later_pages = {key: VALUES[key] for key in ("subjects", "item_kinds", "items", "collected_from", "has_sensitive")}
+    return services.edit_activity(version, values=later_pages, lock=version.lock, actor=SYSTEM)
 
 
 def register(version, number=NUMBER):

@@ -221,7 +221,8 @@ def test_what_came_by_a_transfer_goes_to_the_half_too(ward):
 
 def test_an_activity_that_is_registered_after_the_split_takes_its_file_along(ward):
     version = submitted_activity(ward.old, number_as_printed="9005-02")
-    file = files.registered_file(ward.old, activities=[version.activity], name="新しいファイル")
+    file = files.registered_file(ward.old, name="新しいファイル")
+    file_services.correct_personal_file(file, values={}, activities=[version.activity], lock=file.lock, **WHY)
     _, second = split(ward)
     register_activity(version, on=TODAY, actor=SYSTEM, heir=second)
     assert now(file).department == second

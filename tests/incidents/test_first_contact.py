@@ -78,18 +78,18 @@ def test_the_first_contact_says_who_made_it_only_where_a_contractor_is_involved(
 
 
 @pytest.mark.parametrize(
-    ("typed", "field"),
+    ("typed", "fields"),
     [
         ({"told_means": ""}, "told_means"),
         ({"told_on": ""}, "told_on"),
         ({"told_on": "R6.5.1"}, "told_on"),
         ({"told_persons": "3"}, "told_persons"),
-        ({"persons_told": ""}, "persons_told"),
+        ({"persons_told": ""}, "persons_told told_on"),
         ({"actor": "contractor"}, "told_by"),
         ({"actor": "contractor", "told_by": "recipient"}, "told_by"),
         ({"persons_told": "explained", "persons_certainty": "at_most"}, "told_persons"),
     ],
 )
-def test_an_impossible_telling_is_refused_with_the_whole_report(typed, field):
-    assert list(report(**VISIT | typed).context["form"].errors) == [field]
+def test_an_impossible_telling_is_refused_with_the_whole_report(typed, fields):
+    assert list(report(**VISIT | typed).context["form"].errors) == fields.split()
     assert not Incident.objects.exists()

@@ -499,7 +499,7 @@ class TestAFinalReport:
         address = page("issue_statement", final)
         given = {"issuing": "print", "lock": final.lock}
         answer = office.post(address, given)
-        assert (answer.status_code, "現在：150名分" in answer.content.decode()) == (422, True)
+        assert (answer.status_code, "現在：150名分" in answer.content.decode()) == (409, True)
 
 
 class TestAPromptReport:

@@ -1,6 +1,7 @@
 """A business that is registered after its proposal was written reaches the proposal's sheets."""
 
 import pytest
+from django.contrib.auth import get_user
 from django.urls import reverse
 from django.utils import timezone
 
@@ -51,8 +52,8 @@ def start(client, url, proposal, name):
     typed = form_data(name=name, department=proposal.department_id)
     assert client.post(url, served(client.get(url)) | typed).status_code == 303
     version = ActivityVersion.objects.latest("pk")
-    later_pages = {key: VALUES[key] for key in ("subjects", "item_kinds", "items", "collected_from", "has_sensitive")}
-    return services.edit_activity(version, values=later_pages, lock=version.lock, actor=SYSTEM)
+    with_later_pages = VALUES | {"name": name}
+    return services.edit_activity(version, values=with_later_pages, lock=version.lock, actor=get_user(client))
 
 
 def register(version, number=NUMBER):

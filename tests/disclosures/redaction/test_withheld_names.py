@@ -128,7 +128,7 @@ def test_every_decision_that_prints_a_title_beside_something_withheld_asks(built
 @pytest.mark.parametrize("title", [TELLING, "架空院さんとの面談記録"])
 def test_a_name_that_is_blacked_out_after_the_issue_stops_the_sending(built, title):
     outcome, office = decided(entitled(built.document, title), "partial"), browser(built.maker)
-    letter = letters.issued(letters.drafted(outcome.case, paper_day=ON), particulars=Issue())
+    letter = letters.issued(letters.drafted(outcome.case, paper_day=ON), particulars=Issue(), on=ON)
     sending = {"sent_on": ON, "way": "letter", "on": ON, "actor": SYSTEM}
     with rolled_back("nothing is blacked out yet"):
         record_sending(dispatch_of(letter), **sending)

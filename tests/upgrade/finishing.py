@@ -435,6 +435,8 @@ def values_of(form, button):
         is_refused = field.xpath("ancestor-or-self::*[@aria-invalid='true']")
         is_question = field.get("type") == "radio" and field.name == "publication"
         is_required = is_question or re.search("必須$|業務またはファイル", label_of(field))
+        if field.tag == "textarea" and field.xpath("ancestor::*[@data-asked]"):
+            is_required = False  # the page hides it unless a choice asks for it, and then a refusal marks it
         refusal = field.xpath("string(//*[@id=$id])", id=f"{field.get('id')}_error")
         if "使わない欄です" in refusal:
             values[field.name] = [""]

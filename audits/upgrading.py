@@ -14,7 +14,7 @@ from history.keys import WrongKeys
 from history.writing import SYSTEM
 from search import writing
 
-logger = logging.getLogger(__name__)
+logger = logging.getLogger("audits.upgrading")
 
 
 def after_migrate(using: str, **kwargs: Any) -> None:

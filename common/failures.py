@@ -4,7 +4,7 @@ import logging
 from collections.abc import Callable, Iterable
 from typing import TypeVar
 
-logger = logging.getLogger(__name__)
+logger = logging.getLogger("common.failures")
 
 Row = TypeVar("Row")
 Result = TypeVar("Result")

@@ -9,7 +9,7 @@ from complaints.services import keep_early_closings
 from history.keys import WrongKeys
 from history.writing import SYSTEM
 
-logger = logging.getLogger(__name__)
+logger = logging.getLogger("complaints.upgrading")
 
 
 def after_migrate(using: str, **kwargs: object) -> None:

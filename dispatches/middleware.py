@@ -14,7 +14,7 @@ from history.casekeys import CaseKey
 from history.memo import Memo
 from history.writing import request_id
 
-logger = logging.getLogger(__name__)
+logger = logging.getLogger("dispatches.middleware")
 # A paper is compared again only after a write to a table that it is made from.
 _VOID: Memo[bool] = Memo(ignoring=[CaseKey._meta.db_table])
 

@@ -30,7 +30,7 @@ from printing.batch import CHUNK, Entry, Volume, chunks
 from printing.glyphs import Missing
 from printing.press import Press
 
-logger = logging.getLogger(__name__)
+logger = logging.getLogger("exchange.batches")
 
 KIND = PURPOSE = "batch-print"
 AT_ONCE = 50  # sheets; more would keep a person waiting, and a server's process from everybody else

@@ -15,7 +15,7 @@ from organization.models import Ward
 from printing.layouts import reword_layouts
 from printing.models import SheetLayout
 
-logger = logging.getLogger(__name__)
+logger = logging.getLogger("home.layout_words")
 
 
 def follow_ward(sender: Any, rows: list[Ward], **kwargs: Any) -> None:

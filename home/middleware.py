@@ -14,7 +14,7 @@ from home.errors import unavailable
 from organization.rules import NotPermitted
 from web.late_steps import answer_late
 
-logger = logging.getLogger(__name__)
+logger = logging.getLogger("home.middleware")
 
 
 class DomainErrorMiddleware(Middleware):

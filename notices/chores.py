@@ -15,7 +15,7 @@ from django_tasks_db.models import DBTaskResult
 from notices import queue
 from notices.tasks import run_chore
 
-logger = logging.getLogger(__name__)
+logger = logging.getLogger("notices.chores")
 
 Work = Callable[[datetime], object]
 _WORKS: dict[str, Work] = {}

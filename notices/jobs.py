@@ -32,7 +32,7 @@ from notices.workers import queues
 from organization import rules
 from organization.models import User
 
-logger = logging.getLogger(__name__)
+logger = logging.getLogger("notices.jobs")
 
 Work = Callable[..., None]  # work(job, progress, **arguments)
 

@@ -26,7 +26,7 @@ from notices.tasks import run_chore, run_job, run_nightly, send_digest, send_not
 from organization.models import User
 from organization.models.users import in_service
 
-logger = logging.getLogger(__name__)
+logger = logging.getLogger("notices.queue")
 
 # Before each new try.
 PAUSES = tuple(timedelta(minutes=minutes) for minutes in (1, 5, 20, 60, 240, 720))

@@ -19,7 +19,7 @@ from notices.subjects import subject_of
 from notices.workers import queues
 from organization.models import User
 
-logger = logging.getLogger(__name__)
+logger = logging.getLogger("notices.tasks")
 
 SUBJECT_START = "［個人情報保護 台帳と審議］"
 

@@ -24,7 +24,7 @@ from operations.backups import databases
 from search import writing
 from signin.ldap import comparison, directory
 
-logger = logging.getLogger(__name__)
+logger = logging.getLogger("operations.upgrade")
 Progress = Callable[[str], None]
 
 

@@ -24,7 +24,7 @@ if TYPE_CHECKING:
     import pikepdf
     from weasyprint.document import Document
 
-logger = logging.getLogger(__name__)
+logger = logging.getLogger("printing.batch")
 
 CHUNK = 25
 AHEAD = 2 * PROCESSES  # chunks: enough that no process waits, and no more than that in memory

@@ -21,7 +21,7 @@ if TYPE_CHECKING:
     from weasyprint.document import Document
     from weasyprint.text.fonts import FontConfiguration
 
-logger = logging.getLogger(__name__)
+logger = logging.getLogger("printing.pdf")
 
 STYLESHEETS = ("css/sheet.css", "css/report.css", "css/page.css")
 PAGE_NUMBERS = "css/page-numbers.css"

@@ -17,7 +17,7 @@ from typing import NamedTuple, Self
 
 from printing import caching, pdf
 
-logger = logging.getLogger(__name__)
+logger = logging.getLogger("printing.press")
 
 PROCESSES = len(os.sched_getaffinity(0))
 LIFE = 20  # documents for each child; then others take their places, and what WeasyPrint has kept is given back

@@ -26,7 +26,7 @@ from public import setting
 from public.registers import open_today
 from public.setting import Setting
 
-logger = logging.getLogger(__name__)
+logger = logging.getLogger("public.framing")
 
 View = Callable[..., HttpResponseBase]
 EXPORTED: ContextVar[Setting | None] = ContextVar("exported_setting", default=None)

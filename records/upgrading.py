@@ -11,7 +11,7 @@ from history.writing import SYSTEM
 from records.planning.services.activity_transfers import follow_past_transfers
 from registry.transfers.splits import follow_splits
 
-logger = logging.getLogger(__name__)
+logger = logging.getLogger("records.upgrading")
 
 
 def after_migrate(using: str, **kwargs: object) -> None:

@@ -8,6 +8,7 @@ class RegistryConfig(AppConfig):
     """業務登録: the registry of businesses that handle personal information."""
 
     name = "registry"
+    label = "registry"
     verbose_name = "業務登録"
 
     def ready(self) -> None:

@@ -16,7 +16,7 @@ from requests import Session
 
 from signin import keeping, methods, names
 
-logger = logging.getLogger(__name__)
+logger = logging.getLogger("signin.directory")
 
 _USUAL_CLAIMS = ("preferred_username", "upn")  # AD FS has only the second
 

@@ -15,13 +15,14 @@ from django.conf import settings
 
 from tests.elsewhere import address_of
 from tests.kept import digest, kept
+from tests.upgrade.sources import migration_files
 
 PREFIX, UNFINISHED = "migrated_", "migrating"
 
 
 def template() -> str:
     """What a new test database begins as a copy of: a file on SQLite, a database of the same server on PostgreSQL."""
-    state = digest([settings.BASE_DIR / "requirements.txt", *settings.BASE_DIR.glob("*/migrations/*.py")])
+    state = digest([settings.BASE_DIR / "requirements.txt", *migration_files()])
     return _database(state) if settings.DATABASE_URL else str(kept("migrated", state, _make_file))
 
 

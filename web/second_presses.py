@@ -34,7 +34,7 @@ from organization.middleware import page_action
 from organization.permissions import PUBLIC_PAGES
 from signin import buffering
 
-logger = logging.getLogger(__name__)
+logger = logging.getLogger("web.second_presses")
 
 ALREADY_TAKEN = "この操作は、既に受け付けています。もう一度行う場合は、画面を開き直してから操作してください。"
 _KEPT_SECONDS = buffering.KEPT_FOR.total_seconds()  # as long as an open form's text is

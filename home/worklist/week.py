@@ -100,5 +100,4 @@ def folds(own: Pile) -> list[Fold]:
 def _kind(row: Row) -> str:
     if row.priority is Priority.HOUSEKEEPING:
         return HOUSEKEEPING
-    app = type(row.source).__module__.partition(".")[0]
-    return _KINDS.get(app, _OTHERS)
+    return _KINDS.get(row.source.app_label, _OTHERS)

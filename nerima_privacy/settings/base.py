@@ -64,14 +64,10 @@ INSTALLED_APPS = [
     "operations",
     "home",
     "bench",
-    "nerima_privacy.admin_config.WardAdminConfig",
 ]
 # An installed package has its apps beside those of the libraries, so the folder does not tell them apart.
-PROJECT_APPS = [
-    name
-    for name in INSTALLED_APPS
-    if not name.startswith(("django", "simple_history", "csp", "allauth", "axes", "nerima_privacy"))
-]
+PROJECT_APPS = [name for name in INSTALLED_APPS if not name.startswith(("django", "simple_history", "csp", "allauth", "axes"))]
+INSTALLED_APPS.append("nerima_privacy.admin_config.WardAdminConfig")  # Django's admin, and no app of ours
 
 MIDDLEWARE = [
     "django.middleware.security.SecurityMiddleware",

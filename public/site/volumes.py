@@ -21,7 +21,7 @@ from public.entries import Entry
 from public.registers import Register
 from public.setting import Setting
 
-logger = logging.getLogger(__name__)
+logger = logging.getLogger("public.site.volumes")
 
 _PROCESSES = min(PROCESSES, 2)  # each holds about 150 MB
 

@@ -18,7 +18,7 @@ from organization.models import User
 from registry.copies import jobs, queries, services
 from registry.copies.sources import SOURCES
 
-logger = logging.getLogger(__name__)
+logger = logging.getLogger("registry.copies.middleware")
 _SAVED: ContextVar[list[Model]] = ContextVar("saved_sources")
 
 

@@ -12,7 +12,7 @@ from history.writing import request_id
 from registry.transfers.services import complete_due_transfers
 from registry.transfers.splits import follow_splits
 
-logger = logging.getLogger(__name__)
+logger = logging.getLogger("registry.transfers.middleware")
 
 
 class DueTransfersMiddleware(MiddlewareMixin):

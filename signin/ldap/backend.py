@@ -11,7 +11,7 @@ from organization.models import Role, SignInMethod, User
 from signin import methods, names
 from signin.ldap import comparison, directory
 
-logger = logging.getLogger(__name__)
+logger = logging.getLogger("signin.ldap.backend")
 
 LDAP_BACKEND = f"{__name__}.LdapBackend"
 DOWN = (

@@ -12,7 +12,7 @@ from organization.models import DirectoryState, SignInMethod, User
 from signin import methods, visits
 from signin.ldap import directory
 
-logger = logging.getLogger(__name__)
+logger = logging.getLogger("signin.ldap.comparison")
 
 # Seconds for which a page trusts an answer. Each process remembers by itself, so that reading a page writes nothing.
 INTERVAL = 5 * 60

@@ -19,6 +19,7 @@ from files.errors import TooLarge
 from files.kinds import MEGABYTE
 from organization.models import Role
 from tests.client import Client
+from tests.layers import own_apps
 from tests.organization.factories import person
 
 pytestmark = pytest.mark.django_db
@@ -110,9 +111,7 @@ def test_no_refusal_says_too_large_without_a_number():
     """A text that says so has a figure or a placeholder. Those excused are completed elsewhere."""
     excused = {"common/tables/budget.py", "records/models/surveys.py"}  # `too_large`; behind the form's own message
     bare = set()
-    for path in (
-        path for app in BASE.glob("*/apps.py") for path in app.parent.rglob("*.py") if "migrations" not in path.parts
-    ):
+    for path in (path for app in own_apps() for path in Path(app.path).rglob("*.py") if "migrations" not in path.parts):
         if re.search("(?:大き|多|長)すぎ(?:ます|るため)", source := path.read_text(encoding="utf-8")):
             nodes = list(ast.walk(ast.parse(source)))
             pieces = {piece for node in nodes if isinstance(node, ast.JoinedStr) for piece in node.values}

@@ -1,7 +1,6 @@
 """履歴の行: what stands in the trail is never changed or deleted, and every table has one or a reason why not."""
 
 import re
-from pathlib import Path
 
 import pytest
 from django.apps import apps
@@ -11,13 +10,14 @@ from simple_history.manager import HistoryDescriptor
 from history.errors import TrailIsAppendOnly
 from history.models import TrackedWrites, Trail
 from organization.models import Department
+from tests.layers import own_apps
 from tests.organization.factories import OrganFactory
+from tests.upgrade.sources import modules
 
 pytestmark = [pytest.mark.both_engines, pytest.mark.quick]
 
 
-# The applications of the project: those that stand in its own folder.
-OURS = [app.label for app in apps.get_app_configs() if Path(app.path).parent == Path(settings.BASE_DIR)]
+OURS = [app.label for app in own_apps()]
 EXEMPT = {
     "audits.IndexedChange": "derived: the chain in the words of a reader, made anew from it (index_changes)",
     "exchange.ImportReading": "what the reader made of a file: made anew with each look",
@@ -79,7 +79,7 @@ def test_no_exemption_outlives_its_table():
 
 
 def test_the_docs_list_the_exempt_tables():
-    page = (Path(settings.BASE_DIR) / "docs" / "architecture.md").read_text(encoding="utf-8")
+    page = (settings.BASE_DIR / "docs" / "architecture.md").read_text(encoding="utf-8")
     cells = re.findall(r"^\| (.+?) \|", page.partition("## What is not tracked")[2], re.MULTILINE)
     assert set(re.findall(r"`(\w+)`", "".join(cells))) == {label.partition(".")[2] for label in EXEMPT}
 
@@ -126,16 +126,16 @@ def test_a_restored_instance_of_the_past_is_not_saved_past_the_write_path():
 
 def sources():
     """Every Python file of the application, without tests and migrations."""
-    for name in [*OURS, "nerima_privacy"]:
-        for path in sorted((Path(settings.BASE_DIR) / name).rglob("*.py")):
-            if "migrations" not in path.parts:
-                yield path.relative_to(settings.BASE_DIR).as_posix(), path.read_text(encoding="utf-8")
+    for path in sorted(modules().values()):
+        if "migrations" not in path.parts:
+            yield path.relative_to(settings.BASE_DIR).as_posix(), path.read_text(encoding="utf-8")
 
 
 def test_no_file_outside_history_writes_past_the_trail():
     found = {}
     for name, text in sources():
-        if not name.startswith("history/") and (calls := set(_queryset_writes(text)) - ALLOWED_WRITES.get(name, set())):
+        calls = set(_queryset_writes(text)) - ALLOWED_WRITES.get(name, set())
+        if calls and not name.startswith("history/"):
             found[name] = calls
     assert found == {}
 

@@ -3,13 +3,12 @@
 import re
 from datetime import date
 
-from django.apps import apps
-from django.conf import settings
 from django.db import models
 
 from common.fields import PartialDateField
 from organization.models import User
 from tests.home.date_fields import COMPUTED, NO_TASK, PAST
+from tests.layers import own_apps
 from web.tasks.registry import sources_for
 
 # Bookkeeping of every table, and the half-open period in which a row is in force.
@@ -22,10 +21,9 @@ def label_of(field):
 
 
 def date_fields():
-    own = [app for app in apps.get_app_configs() if app.path == str(settings.BASE_DIR / app.name)]
     return {
         label_of(field): field
-        for app in own
+        for app in own_apps()
         for model in app.get_models()
         if not hasattr(model, "instance_type")  # a history table
         for field in model._meta.local_fields

@@ -9,7 +9,6 @@ from uuid import uuid4
 
 import pytest
 from django.apps import apps
-from django.conf import settings
 from django.urls import reverse
 
 from audits.services.planning import drop_audit, plan_audit
@@ -29,6 +28,7 @@ from safeguards.services.plans import send_self_checks
 from tests.disclosures.factories import RECEIVED_ON, received
 from tests.file_register.factories import VALUES
 from tests.incidents.factories import reported
+from tests.layers import own_apps
 from tests.organization.factories import AssignmentFactory, DepartmentFactory, person
 from tests.records import factories as proposals
 from tests.registry.factories import activity_draft
@@ -144,8 +144,7 @@ def test_an_officer_who_also_serves_the_department_is_not_told_of_their_own_refe
 def test_no_service_notifies_a_department_without_naming_the_actor():
     calls = [
         (path.name, node)
-        for app in apps.get_app_configs()
-        if Path(app.path).parent == settings.BASE_DIR
+        for app in own_apps()
         for path in Path(app.path).rglob("*.py")
         if "tell_department(" in (source := path.read_text())
         for node in ast.walk(ast.parse(source))

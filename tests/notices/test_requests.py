@@ -5,8 +5,6 @@ from contextlib import suppress
 from pathlib import Path
 
 import pytest
-from django.apps import apps
-from django.conf import settings
 from django.db import transaction
 from django.urls import reverse
 from django.utils import timezone
@@ -18,6 +16,7 @@ from organization.models import Role, User
 from organization.permissions.outcomes import OUTCOMES
 from records.proposals.services.steps import request_approval
 from registry.services import return_activity, submit_activity
+from tests.layers import own_apps
 from tests.organization.factories import DepartmentFactory, person
 from tests.records.factories import draft
 from tests.registry.factories import activity_draft
@@ -68,7 +67,7 @@ def test_a_return_is_read_once_it_is_handed_in_again_and_so_is_a_reminder_of_sev
 
 def test_every_task_that_a_notice_names_has_a_source():
     pattern = r'task="\w+"|(, |tasks = )\[\("\w+", [\w.]+\)(\]| for)'
-    own = [Path(app.path) for app in apps.get_app_configs() if Path(app.path).parent == settings.BASE_DIR]
+    own = [Path(app.path) for app in own_apps()]
     texts = [text for app in own for path in app.rglob("*.py") if "tell" in (text := path.read_text())]
     named = {found[0].split('"')[1] for text in texts for found in re.finditer(pattern, text)}
     named |= {one.task for one in OUTCOMES.values() if one.task}

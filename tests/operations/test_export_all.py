@@ -9,7 +9,6 @@ from zipfile import ZipFile
 
 import pytest
 from django.apps import apps
-from django.conf import settings
 from django.core.management import CommandError, call_command
 from django.db.models import JSONField, QuerySet
 
@@ -25,6 +24,7 @@ from operations.leaving.tables import LEFT_OUT
 from records.papers import attaching
 from tests.disclosures.factories import PERSON, SUBJECT, received
 from tests.files.conftest import SAMPLES
+from tests.layers import own_apps
 from tests.organization.factories import DepartmentFactory, OrganFactory, UserFactory
 from tests.unzipping import modes_in, unzip
 from tests.wards import shared
@@ -76,7 +76,7 @@ def value_of(field, cell):
 
 def ours():
     """Every table of the project's own applications but those that are left out with a reason."""
-    own = {app.label for app in apps.get_app_configs() if Path(app.path).parent == Path(settings.BASE_DIR)}
+    own = {app.label for app in own_apps()}
     models = apps.get_models(include_auto_created=True)
     return [m for m in models if m._meta.app_label in own and m._meta.label not in LEFT_OUT]
 

@@ -2,12 +2,15 @@
 
 import ast
 import re
-import tomllib
 from functools import cache
 from graphlib import CycleError, TopologicalSorter
+from pathlib import Path
 
 import pytest
+from django.apps import apps
 from django.conf import settings
+
+from tests.layers import ranks
 
 APPS = ("records", "disclosures", "councils", "incidents")
 DJANGOS = {"models", "migrations", "management", "templatetags"}
@@ -47,7 +50,7 @@ def cycle_in(sources):
 
 @pytest.mark.parametrize("app", APPS)
 def test_an_app_is_a_list_of_subjects_that_say_what_they_hold(app):
-    folder = settings.BASE_DIR / app
+    folder = Path(apps.get_app_config(app).path)
     assert {path.stem for path in folder.glob("*.py")} <= AT_THE_ROOT
     subjects = {path.parent.name: path for path in folder.glob("*/__init__.py") if path.parent.name not in DJANGOS}
     assert not {"forms", "services", "views"} & set(subjects)
@@ -56,7 +59,8 @@ def test_an_app_is_a_list_of_subjects_that_say_what_they_hold(app):
 
 def test_no_modules_form_a_cycle_at_import_time():
     assert cycle_in({"a": "import b", "b": "from c import d", "c.d": "from a import name", "c": ""})
-    assert cycle_in({name: path.read_text() for name, path in modules().items() if name.startswith(APPS)}) == []
+    packages = tuple(apps.get_app_config(app).name for app in APPS)
+    assert cycle_in({name: path.read_text() for name, path in modules().items() if name.startswith(packages)}) == []
 
 
 def apps_looked_up(text):
@@ -66,13 +70,8 @@ def apps_looked_up(text):
 
 def apps_above(app):
     """Those of the layers above, and those beside it in its own."""
-    contracts = tomllib.loads((settings.BASE_DIR / "pyproject.toml").read_text())["tool"]["importlinter"]["contracts"]
-    found = set()
-    for layer in contracts[0]["layers"]:
-        found |= set(layer.split(" | "))
-        if app in found:
-            return found - {app}
-    return set()
+    rank = ranks()
+    return {other for other in rank if other != app and rank[other] >= rank[app]}
 
 
 def test_no_module_reaches_past_the_layers_by_a_models_name():
@@ -82,6 +81,7 @@ def test_no_module_reaches_past_the_layers_by_a_models_name():
         for name, path in modules().items()
         if ".migrations." not in name
         and (named := apps_looked_up(path.read_text()))
-        and (above := named & apps_above(name.partition(".")[0]))
+        and (app := apps.get_containing_app_config(name))
+        and (above := named & apps_above(app.label))
     }
     assert found == {}

@@ -11,6 +11,7 @@ import pytest
 from django.conf import settings
 
 from tests import tiers
+from tests.layers import own_apps
 from tests.setup.test_ci import script
 from tests.tiers import ENGINES, POSTGRESQL, QUICK, SLOW, SQLITE, SWEEP, marks_of, tier_of
 
@@ -53,7 +54,7 @@ def test_every_app_has_quick_tests_on_the_database(request):
         for item in request.config.stash[tiers.COLLECTED]
         if tiers.asks_the_database(item) and tier_of(item, SQLITE) == QUICK
     }
-    for app in set(settings.PROJECT_APPS) - {"bench"}:  # the bench has no table, and measures in other processes
+    for app in {one.label for one in own_apps()} - {"bench"}:  # it has no table, and measures in other processes
         own_files = set((settings.BASE_DIR / "tests" / app).rglob("test_*.py"))
         if own_files and own_files <= files:
             assert own_files & quick_files, app

@@ -1,6 +1,7 @@
 """The project's modules. `python -m tests.upgrade.sources` prints the digests of the migrations as JSON."""
 
 import json
+import re
 from hashlib import sha256
 from pathlib import Path
 
@@ -22,10 +23,21 @@ def is_service(module):
     return "services" in module.split(".")[1:]
 
 
+def migration_files():
+    return sorted([*ROOT.glob("*/migrations/*.py"), *ROOT.glob("*/*/migrations/*.py")])
+
+
+def without_packages(text):
+    """With each app's modules named from the app's label, so that moving an app changes no digest."""
+    text = re.sub(r"\b(?:nerima_core|nerima_privacy|oversight)\.", "", text)
+    text = re.sub(r"\bregistry\.(records|file_register|disposal)\b", r"\1", text)
+    return re.sub(r"\bregistry\.activities\b", "registry", text)
+
+
 def migrations():
     """The SHA-256 of every migration's file, by its module."""
-    found = sorted(modules().items())
-    return {name: sha256(path.read_bytes()).hexdigest() for name, path in found if ".migrations." in name}
+    found = {without_packages(name): path for name, path in modules().items() if ".migrations." in name}
+    return {name: sha256(without_packages(found[name].read_text()).encode()).hexdigest() for name in sorted(found)}
 
 
 if __name__ == "__main__":

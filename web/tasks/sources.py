@@ -8,6 +8,7 @@ from functools import reduce
 from operator import attrgetter, or_
 from typing import Any, TypeVar, cast
 
+from django.apps import apps
 from django.db.models import Case, Exists, F, Model, OuterRef, QuerySet, When, prefetch_related_objects
 from django.db.models.expressions import BaseExpression
 from django.urls import reverse
@@ -163,9 +164,15 @@ class TaskSource:
         vars(self).update(options)
 
     @property
+    def app_label(self) -> str:
+        """The app that declares the source."""
+        app = apps.get_containing_app_config(type(self).__module__)
+        return app.label if app else ""
+
+    @property
     def memo_group(self) -> str:
         """The name of the sources that the home keeps, and reads again, together."""
-        return self.kept_with or type(self).__module__.partition(".")[0]
+        return self.kept_with or self.app_label
 
     def rows(self) -> QuerySet:
         """What is open on the day. Filters only: all sources' rows are asked for in one query."""
